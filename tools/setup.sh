@@ -1,4 +1,4 @@
-# Sourced by demo.sh, fuzz.sh, release.sh and test.sh: installs what this checkout needs, says so, stops with one sentence where it cannot.
+# Sourced by the scripts beside it: installs what this checkout needs, says so, stops with one sentence where it cannot.
 # shellcheck shell=bash
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -115,7 +115,7 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
     const image = purls('images-arm64')
     assert.ok(image.includes(`pkg:npm/yaml@${devDependencies.yaml}`))
     assert.ok(image.includes(`pkg:generic/node@${devDependencies.node}`))
-    assert.match(image, /^pkg:deb\/debian\/libc6@2\.\S+\?arch=arm64&upstream=glibc$/m)
+    assert.match(image, /^pkg:deb\/debian\/libc6@2\.\S+\?arch=arm64&distro=debian-\d+&upstream=glibc$/m)
     assert.doesNotMatch(image, /preact|x64/)
     assert.match(purls('images-amd64'), /koffi-linux-x64/)
     assert.match(purls('npm'), /^pkg:npm\/preact@/m)

@@ -1,10 +1,11 @@
 /** Builds the bundles, and of them the images that the Dockerfile describes. */
 import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, rmSync } from 'node:fs'
+import { parseEnv } from 'node:util'
 import { must } from '../../src/lab/index.ts'
 import { buildInfo } from '../build-info.ts'
 import { readImages } from './dockerfile.ts'
-import { type Architecture, DEBIAN_STATUS, writeLayers } from './layers.ts'
+import { type Architecture, DEBIAN_STATUS, OS_RELEASE, writeLayers } from './layers.ts'
 import { ImageLayout, type Layer } from './layout.ts'
 
 export interface Images {
@@ -13,6 +14,8 @@ export interface Images {
   readonly commit: string
   /** For each architecture, the control file of each Debian package in the images. */
   readonly debianPackages: ReadonlyMap<Architecture, readonly string[]>
+  /** Such as `12`. */
+  readonly debianVersion: string
 }
 
 export async function writeImages(dir: string, architectures: readonly Architecture[]): Promise<Images> {
@@ -23,18 +26,20 @@ export async function writeImages(dir: string, architectures: readonly Architect
   const seconds = Number(process.env.SOURCE_DATE_EPOCH || git('log', '-1', '--format=%ct'))
   const layout = new ImageLayout(dir, new Date(seconds * 1000))
   const debianPackages = new Map<Architecture, string[]>()
+  let debianVersion = ''
   const layersOf = async (architecture: Architecture): Promise<[Architecture, Layer[]]> => {
     const folder = `${dir}.${architecture}`
     const layers = await Promise.all((await writeLayers(architecture, folder)).map(part => layout.addLayer(part)))
     const controlFiles = globSync(`${folder}/runtime/${DEBIAN_STATUS}/*`).map(file => readFileSync(file, 'utf8'))
     debianPackages.set(architecture, controlFiles.sort())
+    debianVersion = parseEnv(readFileSync(`${folder}/runtime/${OS_RELEASE}`, 'utf8')).VERSION_ID!
     rmSync(folder, { recursive: true })
     return [architecture, layers]
   }
   const layers = new Map(await Promise.all(architectures.map(layersOf)))
   for (const [name, config] of readImages(args)) layout.addImage(name, config, layers)
   layout.finish()
-  return { layout, commit, debianPackages }
+  return { layout, commit, debianPackages, debianVersion }
 }
 
 export async function buildBundles(env: Readonly<Record<string, string>> = {}): Promise<void> {

@@ -10,6 +10,7 @@ import {
   existsSync,
   globSync,
   mkdirSync,
+  readFileSync,
   readlinkSync,
   rmSync,
   symlinkSync,
@@ -23,9 +24,11 @@ import { must, run } from '../../src/lab/index.ts'
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
 export type Architecture = keyof typeof ARCHITECTURES
 
-const DEBIAN_PACKAGES = ['libc6', 'libgcc-s1', 'libstdc++6']
+/** base-files has os-release, without which a scanner does not know whose advisories apply. */
+const DEBIAN_PACKAGES = ['base-files', 'libc6', 'libgcc-s1', 'libstdc++6']
 /** Scanners look here for the packages of an image without dpkg. */
 export const DEBIAN_STATUS = 'var/lib/dpkg/status.d'
+export const OS_RELEASE = 'etc/os-release'
 /** Paths in the image, where manifests and run-books look for them, and what `metallb` calls these programs. */
 const PROGRAMS = {
   controller: 'controller',
@@ -130,8 +133,9 @@ async function writeRuntime(root: string, { packages, debian, architecture }: So
     mkdirSync(join(documents, name))
     copyFileSync(join(debian, 'usr/share/doc', name, 'copyright'), join(documents, name, 'copyright'))
   }
-  cpSync(join(debian, 'var'), join(root, 'var'), { recursive: true })
+  cpSync(join(debian, DEBIAN_STATUS), join(root, DEBIAN_STATUS), { recursive: true })
   mkdirSync(join(root, 'etc'))
+  copyFileSync(join(debian, 'usr/lib/os-release'), join(root, OS_RELEASE))
   writeFileSync(join(root, 'etc/nsswitch.conf'), 'hosts: files dns\n')
   writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0::/:\nnobody:x:65534:65534::/:\n')
   writeFileSync(join(root, 'etc/group'), 'root:x:0:\nnogroup:x:65534:\n')
@@ -161,6 +165,7 @@ function writeProgram(root: string, nativeLibrary: string): void {
     filter: file => !file.includes('musl'),
   })
   for (const file of ['package.json', 'LICENSE', 'dist/LICENSES.txt']) cpSync(file, join(home, basename(file)))
+  listBundledPackages(join(home, 'bundled'))
   mkdirSync(join(root, 'usr/bin'), { recursive: true })
   for (const [path, program] of Object.entries(PROGRAMS))
     writeFileSync(join(root, path), startProgram(program), { mode: 0o755 })
@@ -169,6 +174,15 @@ function writeProgram(root: string, nativeLibrary: string): void {
   mkdirSync(beside)
   for (const [name, target] of Object.entries({ node: NODE, metallb: '/metallb', lib: '/lib' }))
     symlinkSync(target, join(beside, name))
+}
+
+/** No scanner looks inside a bundle, but each reads files named package.json. */
+function listBundledPackages(folder: string): void {
+  for (const { name, version, license } of JSON.parse(readFileSync('dist/packages.json', 'utf8')).daemons) {
+    const file = join(folder, version, 'node_modules', name, 'package.json')
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, `${JSON.stringify({ name, version, license })}\n`)
+  }
 }
 
 /** The images have no shell, and a `#!` line takes only one argument. So a short program gives Node its flags. */

@@ -8,7 +8,7 @@ import type { NpmPackage } from '../licenses.ts'
 const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
 
 /** All images of an architecture have the same files, and so one SBOM. That of the npm package covers metallbctl. */
-export function writeSboms(folder: string, version: string, { debianPackages }: Images): void {
+export function writeSboms(folder: string, version: string, { debianPackages, debianVersion }: Images): void {
   const write = (name: string, type: string, components: readonly object[]) => {
     const sbom = {
       bomFormat: 'CycloneDX',
@@ -27,7 +27,8 @@ export function writeSboms(folder: string, version: string, { debianPackages }: 
   for (const [architecture, controlFiles] of debianPackages)
     write(`images-${architecture}`, 'container', [
       nodeComponent(lockedPackage('node').version),
-      ...controlFiles.map(debianComponent),
+      { type: 'operating-system', name: 'debian', version: debianVersion },
+      ...controlFiles.map(file => debianComponent(file, debianVersion)),
       ...[...bundled.daemons, lockedPackage(`@koromix/koffi-linux-${ARCHITECTURES[architecture]}`)].map(npmComponent),
     ])
 }
@@ -54,10 +55,10 @@ function nodeComponent(version: string): object {
 }
 
 /** Debian's advisories name the source package, which scanners read from `upstream`. */
-function debianComponent(controlFile: string): object {
+function debianComponent(controlFile: string, debianVersion: string): object {
   const field = (name: string) => controlFile.match(new RegExp(`^${name}: (\\S+)`, 'm'))?.[1]
   const [name, version] = [field('Package')!, field('Version')!]
-  const qualifiers = `arch=${field('Architecture')}&upstream=${field('Source') ?? name}`
+  const qualifiers = `arch=${field('Architecture')}&distro=debian-${debianVersion}&upstream=${field('Source') ?? name}`
   return {
     type: 'library',
     name,
