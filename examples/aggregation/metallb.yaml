@@ -1,0 +1,28 @@
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: public, namespace: metallb-system }
+spec:
+  addresses: [203.0.113.0/24]
+  avoidBuggyIPs: true # skips .0 and .255
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: router, namespace: metallb-system }
+spec:
+  myASN: 64512 # the nodes
+  peerASN: 64513 # the router
+  peerAddress: 192.168.10.1
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: aggregate, namespace: metallb-system }
+spec:
+  ipAddressPools: [public]
+  aggregationLength: 24
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: host-routes, namespace: metallb-system }
+spec:
+  ipAddressPools: [public]
+  communities: ["65535:65281"] # NO_EXPORT

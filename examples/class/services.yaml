@@ -1,0 +1,8 @@
+apiVersion: v1
+kind: Service
+metadata: { name: web, namespace: default }
+spec:
+  type: LoadBalancer
+  loadBalancerClass: example.com/metallb
+  selector: { app: web }
+  ports: [{ port: 80, targetPort: 8080 }]

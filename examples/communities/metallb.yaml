@@ -1,0 +1,38 @@
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: public, namespace: metallb-system }
+spec:
+  addresses: [203.0.113.0/24]
+  avoidBuggyIPs: true # skips .0 and .255
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: router, namespace: metallb-system }
+spec:
+  myASN: 64512 # the nodes
+  peerASN: 64513 # the router
+  peerAddress: 192.168.10.1
+---
+apiVersion: metallb.io/v1beta1
+kind: Community
+metadata: { name: names, namespace: metallb-system }
+spec:
+  communities:
+    - { name: no-export, value: "65535:65281" }
+    - { name: from-cluster, value: "64512:100" }
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: public, namespace: metallb-system }
+spec:
+  ipAddressPools: [public]
+  communities: [from-cluster]
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: internal, namespace: metallb-system }
+spec:
+  ipAddressPools: [public]
+  communities: [no-export]
+  serviceSelectors:
+    - matchLabels: { example.com/scope: internal }
