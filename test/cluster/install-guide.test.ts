@@ -42,13 +42,13 @@ describe('the installation guide', () => {
       for (const script of [start, ...scripts]) await shell(`cd ${directory}\n${script}`)
     })
 
-  // image.test.ts builds the images, and package.slow.test.ts installs metallbctl.
-  test('has no other section with commands, except for images and metallbctl', () => {
+  // image.test.ts builds the images, package.slow.test.ts installs metallbctl, and only-images.test.ts has the third.
+  test('has no other section with commands, except those that other tests run', () => {
     const titles = readFileSync(GUIDE, 'utf8')
       .split('\n## ')
       .filter(section => section.includes('```sh'))
       .map(section => section.split('\n')[0])
     const others = titles.filter(title => !Object.hasOwn(SECTIONS, title!))
-    assert.deepEqual(others, ['Images', 'metallbctl'])
+    assert.deepEqual(others, ['Images', 'metallbctl', 'Replace only the images'])
   })
 })

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { after, test } from 'node:test'
 
-const PAGES = globSync(['*.md', 'docs/**/*.md'])
+const PAGES = globSync(['*.md', '{docs,examples}/**/*.md'])
 const METALLBCTL = resolve('src/apps/metallbctl.ts')
 
 const directory = mkdtempSync(join(tmpdir(), 'docs-'))
@@ -100,6 +100,12 @@ test('every page under docs/ is mentioned in another page', () => {
   }
 })
 
+test("the manual's index lists every page", () => {
+  const index = readFileSync('docs/README.md', 'utf8')
+  for (const page of globSync('{concepts,guide,reference}/*.md', { cwd: 'docs' }))
+    assert.ok(index.includes(`](${page})`), page)
+})
+
 test('the files named in ARCHITECTURE exist', () => {
   const files = [...readFileSync('docs/ARCHITECTURE.md', 'utf8').matchAll(/`([\w./-]+\.ts)`/g)].map(([, file]) => file!)
   assert.ok(files.length > 20)
@@ -137,6 +143,13 @@ test('COMPATIBILITY lists every event of the sources', () => {
   const reasons = new Set([...sources.matchAll(made)].map(([, reason]) => reason!))
   assert.ok(reasons.size > 12, [...reasons].join())
   for (const reason of reasons) assert.ok(events.includes(reason), reason)
+})
+
+test('the reference explains exactly the events that COMPATIBILITY calls done', () => {
+  const reasonsOf = (rows: string[][]) =>
+    new Set(rows.flatMap(([cell]) => [...cell!.matchAll(/`([^`]+)`/g)].map(([, reason]) => reason)))
+  const explained = rowsOf(readFileSync('docs/reference/events.md', 'utf8'))
+  assert.deepEqual(reasonsOf(explained), reasonsOf(tables.get('Kubernetes events')!.filter(isDone)))
 })
 
 test('the events and log lines that COMPATIBILITY calls done exist in the sources', () => {

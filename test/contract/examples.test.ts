@@ -82,6 +82,12 @@ test("the manual's MetalLB objects are valid", () => {
   assert.deepEqual(problems, [])
 })
 
+test('the manual quotes the files of examples/ as they are', () => {
+  const quotes = BLOCKS.filter(({ file }) => file?.startsWith('examples/'))
+  assert.ok(quotes.length > 20)
+  for (const { page, file, text } of quotes) assert.equal(text, read(file!), `${page} differs from ${file}`)
+})
+
 function problemsOf(objects: readonly FileObject[], mode: CheckOptions['mode']): string[] {
   const { problems } = check(objects, { namespace: 'metallb-system', mode })
   return problems.map(({ severity, message }) => `${severity}: ${message}`)
