@@ -20,3 +20,12 @@ test('a node is new, and another one leaving, for a while; each end is reported'
   clock.advance(LEAVING_MS - NEW_ENDPOINT_MS)
   assert.deepEqual([changes.of('web'), expired], [undefined, ['web', 'web']])
 })
+
+test('endpoints that came together cease to be new together', () => {
+  const clock = new FakeClock()
+  const stillNew: number[] = []
+  const changes: RecentChanges = new RecentChanges(clock, key => stillNew.push(changes.of(key)?.gained.size ?? 0))
+  changes.note('d/s', [], [anEndpoint('node-a'), anEndpoint('node-b')])
+  clock.advance(NEW_ENDPOINT_MS)
+  assert.deepEqual(stillNew, [0])
+})

@@ -39,9 +39,8 @@ export class RecentChanges {
   /** Returns the nodes that have got their first endpoint of the Service. */
   note(service: string, before: readonly Endpoint[], after: readonly Endpoint[]): string[] {
     const gained = added(servingNodes(before), servingNodes(after))
-    for (const node of gained) this.#remember(service, 'gained', node, NEW_ENDPOINT_MS)
-    for (const node of added(leavingNodes(before), leavingNodes(after)))
-      this.#remember(service, 'leaving', node, LEAVING_MS)
+    this.#remember(service, 'gained', gained, NEW_ENDPOINT_MS)
+    this.#remember(service, 'leaving', added(leavingNodes(before), leavingNodes(after)), LEAVING_MS)
     return gained
   }
 
@@ -50,16 +49,22 @@ export class RecentChanges {
       for (const timer of [...gained.values(), ...leaving.values()]) timer.cancel()
   }
 
-  #remember(service: string, kind: keyof Timers, node: string, ms: number): void {
-    const timers = this.#timers.get(service) ?? { gained: new Map(), leaving: new Map() }
+  /** One timer for all these nodes: a decision between two timers would move the address to the first node and back. */
+  #remember(service: string, kind: keyof Timers, nodes: readonly string[], ms: number): void {
+    if (nodes.length === 0) return
+    const timers: Timers = this.#timers.get(service) ?? { gained: new Map(), leaving: new Map() }
     this.#timers.set(service, timers)
-    const forget = () => {
-      timers[kind].delete(node)
+    const byNode = timers[kind]
+    const timer = this.#clock.after(ms, () => {
+      for (const node of nodes) if (byNode.get(node) === timer) byNode.delete(node)
       if (timers.gained.size + timers.leaving.size === 0) this.#timers.delete(service)
       this.#expired(service)
+    })
+    for (const node of nodes) {
+      const earlier = byNode.get(node)
+      byNode.set(node, timer)
+      if (earlier !== undefined && ![...byNode.values()].includes(earlier)) earlier.cancel()
     }
-    timers[kind].get(node)?.cancel()
-    timers[kind].set(node, this.#clock.after(ms, forget))
   }
 }
 
