@@ -33,6 +33,8 @@ interface Theme {
   readonly favors?: readonly Partial<Setup>[]
   /** Options that all its seeds have. */
   readonly sets?: Partial<Setup>
+  /** All its seeds have a Service that every node announces by BGP. */
+  readonly isRouted?: boolean
   /** The shares of seeds in which nodes are missing from the start, and of those with many addresses. */
   readonly degraded?: number
   readonly large?: number
@@ -44,8 +46,8 @@ const THEMES: readonly Theme[] = [
   { kinds: KINDS },
   { kinds: KINDS.filter(kind => HARMLESS.includes(kind)), degraded: 0 },
   { kinds: ['rollout', 'speaker-frozen', 'speaker-killed', 'invalid-configuration'], degraded: 0 },
-  { kinds: UPKEEP, degraded: 0 },
-  { kinds: [...UPKEEP, 'reboot'], degraded: 0, sets: { noFailBack: true } },
+  { kinds: UPKEEP, degraded: 0, isRouted: true },
+  { kinds: [...UPKEEP, 'reboot'], degraded: 0, isRouted: true, sets: { noFailBack: true } },
   { kinds: ['partition', 'one-way-loss'], favors: [{ requireMajority: true }] },
   { kinds: ['link-down', 'reboot'], favors: [{ holdDownSeconds: 10 }, { requireMajority: true }] },
   { kinds: ['reboot', 'node-hangs', 'node-reset', 'node-shutdown', 'api-unreachable'], favors: [{ noFailBack: true }] },
@@ -55,8 +57,13 @@ const THEMES: readonly Theme[] = [
 
 export function scenarioOf(seed: number): Scenario {
   const dice = new Dice(seed)
-  const { kinds: all, favors = [], sets, degraded = 0.25, large = 0.02 } = dice.pick(THEMES)
+  const { kinds: all, favors = [], sets, isRouted, degraded = 0.25, large = 0.02 } = dice.pick(THEMES)
   const setup: Setup = Object.assign(setupOf(dice, seed, dice.chance(large)), ...dice.some(favors, 0.4), sets)
+  if (isRouted)
+    Object.assign(setup, {
+      services: [...setup.services, servicePlan(setup.services.length, 'bgp')],
+      bgpNodes: setup.nodes,
+    })
   const possible = all.filter(kind => kind !== 'health-port-opens' || !setup.hasHealthPort)
   const kinds = [dice.pick(possible), ...dice.some(possible, 0.6)]
   const drawn = scheduleOf(dice, setup, DURATION_MS, kinds).slice(0, setup.services.length < MANY_ADDRESSES ? 12 : 4)
