@@ -1,4 +1,4 @@
-/** The configuration, Pods and Services of each installation. They share no Pod, since `ha` marks Pods as not ready. */
+/** The configuration, Pods and Services of each installation. */
 import { hash } from 'node:crypto'
 import { plan } from '../cluster/cluster.ts'
 import { classOf, namespaceOf, portOf } from './installations.ts'
@@ -14,6 +14,9 @@ import {
 export const WORKLOAD_NAMESPACE = 'metallb-workload'
 export const ASN = { nodes: 64512, router: 64513 }
 export const bgpPortOf = (installation: Installation): number => portOf(installation, 179)
+
+/** Pods that start in turn would favour one installation. Only `ha` has its own, since it marks them as not ready. */
+const appOf = (installation: Installation) => (installation === 'ha' ? 'ha' : 'common')
 
 const POOL_SIZE = 30
 const PREFIXES: Record<Protocol, string[]> = {
@@ -43,7 +46,7 @@ export function addressesOn(node: string, service: Service): string[] {
 /** The Services, announced by this node, and all that they need. */
 export function workload(services: readonly Service[], node: string): string {
   const objects = services.flatMap(service => [
-    echoServers(service.installation),
+    echoServers(appOf(service.installation)),
     advertisedPool(service),
     ...(service.protocol === 'bgp' ? [peer(service.installation)] : []),
     loadBalancer(service, addressesOn(node, service)),
@@ -95,26 +98,26 @@ spec:
   loadBalancerClass: ${classOf(installation)}
   ipFamilyPolicy: ${addresses.length === 2 ? 'RequireDualStack' : 'SingleStack'}
   externalTrafficPolicy: ${policy}
-  selector: { app: ${installation} }
+  selector: { app: ${appOf(installation)} }
   ports: [{ port: 80, targetPort: 8080 }]`
 }
 
 /** One on each node. They are no DaemonSet, because `kubectl drain` would leave that alone. */
-function echoServers(installation: Installation): string {
+function echoServers(app: string): string {
   return `
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: ${installation}, namespace: ${WORKLOAD_NAMESPACE} }
+metadata: { name: ${app}, namespace: ${WORKLOAD_NAMESPACE} }
 spec:
   replicas: ${plan.nodes.length}
-  selector: { matchLabels: { app: ${installation} } }
+  selector: { matchLabels: { app: ${app} } }
   template:
-    metadata: { labels: { app: ${installation} } }
+    metadata: { labels: { app: ${app} } }
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${installation} } } }
+            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }
       terminationGracePeriodSeconds: 5
       containers:
         - name: echo
