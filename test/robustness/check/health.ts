@@ -45,10 +45,13 @@ export function canServe(node: string, service: WatchedService, moment: Moment, 
 }
 
 /** Whether the other Service on the address may keep it away from the node. */
-function yieldsToSharer(node: string, { name, policy, sharer }: WatchedService, moment: Moment): boolean {
+function yieldsToSharer(node: string, { name, protocol, policy, sharer }: WatchedService, moment: Moment): boolean {
   if (sharer === undefined) return false
   const { faults, endpoints } = moment
   const theirs = (endpoints[sharer.name] ?? []).filter(other => faults.hasLink(other) && faults.runsPrograms(other))
+  // Behind a partition, a node takes this one for dead, and announces the address for the other Service alone.
+  const isRival = (other: string) => !faults.reach(node, other) && !endpoints[name]?.includes(other)
+  if (protocol === 'layer2' && theirs.some(isRival)) return true
   if (theirs.includes(node)) return sharer.isOlder && !passesCheck(node, moment)
   return theirs.some(other => sharer.isOlder || policy === 'Cluster' || endpoints[name]?.includes(other))
 }
