@@ -19,8 +19,10 @@ async function startRouter(t: TestContext, host: Host, file: string): Promise<Fr
   const router = file.endsWith('frr.conf') ? new Frr({ ...options, forwards: true }) : new Bird(options)
   t.after(async () => {
     await router.stop()
-    // The routes that it leaves behind must not count for the next router.
+    // The routes that it leaves behind must not count for the next router. FRR's go only with their next hops.
+    await host.exec(['ip', 'nexthop', 'flush'])
     await host.exec(['ip', 'route', 'flush', 'root', '203.0.113.0/24'])
+    await routed(host, [])
   })
   await router.start()
   return router
