@@ -52,13 +52,13 @@ test('among 200 nodes a packet visits only the holders, in rising order', () => 
   assert.deepEqual(pathFrom(100), [7, 150])
 })
 
-test('only holders send claims, one each second, and get a probe each minute', () => {
+test('holders send a claim each second and get a probe each minute; other nodes send a claim each minute', () => {
   const { nodes, sent, run } = network(3)
   nodes[0]!.hold([WEB])
   run(10_000)
   Object.assign(sent, { claim: 0, echo: 0 })
   run(60_000)
-  assert.deepEqual(sent, { claim: 60, echo: 2 })
+  assert.deepEqual(sent, { claim: 60 + 2, echo: 2 })
 })
 
 test('whenever a holder is cut off, it stays for 2.5 s, is gone after 4 s, and is back within 1.25 s', () => {
