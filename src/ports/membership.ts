@@ -80,7 +80,7 @@ export function isAlone(membership: Members & Joining): boolean {
 export interface PeerFacts {
   /** `few`: this speaker misses at least as many speakers as it reaches, itself included. `none`: all of them. */
   readonly reach: 'most' | 'few' | 'none'
-  /** Every speaker that this one misses is missed by another one too. A change causes no event. */
+  /** Every speaker that this one misses is missed by another one too, and by memberlist. A change causes no event. */
   readonly hasFoundAll: boolean
   /**
    * It may be cut off although `reach` does not say so: the other speakers had stopped or are forgotten, or no

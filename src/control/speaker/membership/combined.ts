@@ -274,7 +274,7 @@ export class CombinedMembership implements Membership, Task {
       self,
       own: this.#own.current,
       ...this.observations(),
-      hasDiscoveredOthers: memberlist.hasDiscoveredOthers,
+      discoveredOthers: memberlist.discoveredOthers,
       areProbesFailing: memberlist.health > 0,
       majority,
       nowMs: clock.monotonic(),

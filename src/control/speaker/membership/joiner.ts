@@ -79,9 +79,9 @@ export class Joiner {
     return this.#addresses?.has(address) ?? false
   }
 
-  get expectsAny(): boolean {
+  get expectedOthers(): number {
     const own = this.expects(formatAddress(this.#options.own)) ? 1 : 0
-    return (this.#addresses?.size ?? 0) > own
+    return (this.#addresses?.size ?? 0) - own
   }
 
   discover(addresses: ReadonlySet<string>): void {

@@ -197,8 +197,8 @@ export class MemberlistMembership implements Task {
     return this.#list?.failedProbes() ?? []
   }
 
-  get hasDiscoveredOthers(): boolean {
-    return this.#joiner?.expectsAny ?? false
+  get discoveredOthers(): number {
+    return this.#joiner?.expectedOthers ?? 0
   }
 
   get joined(): boolean {

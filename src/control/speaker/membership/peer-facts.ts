@@ -23,13 +23,15 @@ interface Judged {
   /** By heartbeats or by memberlist, whether or not another node confirms it. */
   readonly dead: ReadonlySet<string>
   readonly isMinority: boolean
-  /** Another speaker has a Pod, or was a member a short time ago. */
-  readonly knowsOfOthers: boolean
+  /** More speakers have a Pod than memberlist lists. */
+  readonly lacksDiscovered: boolean
+  /** A speaker that is gone was a member a short time ago. */
+  readonly hasLostAny: boolean
 }
 
 export function peerFactsOf(
   { self, own, listed, direct }: HealthSources,
-  { statuses, members, dead, isMinority, knowsOfOthers }: Judged,
+  { statuses, members, dead, isMinority, lacksDiscovered, hasLostAny }: Judged,
 ): PeerFacts {
   const missed = new Set([...dead].filter(node => statuses.get(node) !== 'contradicted'))
   const unlisted = [...direct].filter(([node, { joining }]) => !joining && !listed.has(node))
@@ -37,14 +39,15 @@ export function peerFactsOf(
   for (const [node, { state }] of unlisted) if (state === 'alive') missed.add(node)
   const reached = [...members].filter(node => node !== self && !missed.has(node))
   const isAlone = statuses.size === 1
-  const missesAny = missed.size > 0 || reached.some(node => listed.get(node)!.suspect)
+  const missesAny = lacksDiscovered || missed.size > 0 || reached.some(node => listed.get(node)!.suspect)
   return {
     reach: reachOf(reached.length, missed.size),
     // A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive.
-    hasFoundAll: unlisted.every(
-      ([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0),
-    ),
-    mayBeCutOff: isAlone ? knowsOfOthers : direct.size === 0 && missesAny,
+    // So may be one that memberlist still lists, because the speaker that confirms its silence may be returning too.
+    hasFoundAll:
+      ![...statuses.values()].includes('silent') &&
+      unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
+    mayBeCutOff: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
     isMinority,
     isPair: reached.length === 1,
     isAnotherActive: members.size > 1,

@@ -22,8 +22,8 @@ export interface Observations {
 }
 
 export interface Known extends Observations, HealthSources {
-  /** Another speaker has a Pod with an address. */
-  readonly hasDiscoveredOthers?: boolean
+  /** How many other speakers have a Pod with an address. */
+  readonly discoveredOthers?: number
   readonly areProbesFailing?: boolean
   /** Monotonic. */
   readonly nowMs: number
@@ -101,7 +101,8 @@ export function viewOf(known: Known, before: View): View {
       members,
       dead: ends.dead,
       isMinority: minority !== undefined,
-      knowsOfOthers: known.hasDiscoveredOthers || known.gone.size > 0,
+      lacksDiscovered: (known.discoveredOthers ?? 0) > statuses.size - 1,
+      hasLostAny: known.gone.size > 0,
     }),
   }
 }
