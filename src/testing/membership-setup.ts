@@ -33,10 +33,11 @@ export class MembershipSetup {
     setStatus: () => {},
   }
 
-  constructor(options: Partial<CombinedOptions> = {}) {
+  constructor(options: Partial<CombinedOptions> = {}, discoveredOthers = 0) {
     const memberlist: Partial<MemberlistMembership> = {
       ...this.#protocol('memberlist'),
       joined: true,
+      discoveredOthers,
       whenJoined: async () => {},
       subscribe: () => () => {},
       heartbeatsChanged: () => void this.calls.push('heartbeats changed'),

@@ -39,6 +39,22 @@ test('a speaker is cut off while it misses half of the speakers, even if they st
   assert.ok(!setup.calls.includes('rejoin memberlist'))
 })
 
+test('a silent speaker that memberlist still lists is not accounted for, although another confirms it', async () => {
+  const setup = await new MembershipSetup().start()
+  setup.hear('c', 'alive')
+  setup.hear('b', 'dead', { confirmedBy: ['c'] })
+  assert.equal(setup.membership.peers().hasFoundAll, false)
+  setup.drop('b')
+  assert.equal(setup.membership.peers().hasFoundAll, true)
+})
+
+test('without heartbeats, a speaker may be cut off until memberlist lists all that have a Pod', async () => {
+  const setup = await new MembershipSetup({}, 2).start('ab')
+  assert.equal(setup.membership.peers().mayBeCutOff, true)
+  setup.list('c')
+  assert.equal(setup.membership.peers().mayBeCutOff, false)
+})
+
 test('pinned observations count until they are released', async () => {
   const setup = await new MembershipSetup().start()
   const before = setup.membership.observations()
