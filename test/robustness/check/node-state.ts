@@ -105,7 +105,12 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
     outOfTurnUntil: endOf('unready', state.outOfTurnUntil, isEndedByHand, staysUnready),
     rulesAt: endOf('starting', state.rulesAt, faults.hit(node, ...ENDS_PROGRAMS), isProxyStuck),
     syncedAt: Math.max(state.syncedAt, endOf(proxyStart, state.syncedAt, !faults.runsKubeProxy(node), !hasApi)),
-    portlessAt: endOf('portless', state.portlessAt, expectsPort, clockMs < state.portSeenUntil),
+    portlessAt: endOf(
+      'portless',
+      state.portlessAt,
+      expectsPort,
+      clockMs < state.portSeenUntil || !faults.hasLink(node),
+    ),
     portSeenUntil: endOf('portless', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.
     speakerView: nextView(state.speakerView, clockMs, {
