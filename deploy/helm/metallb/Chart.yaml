@@ -2,8 +2,8 @@ apiVersion: v2
 name: metallb
 description: Load balancer addresses for Kubernetes clusters that have no cloud around them, announced by ARP, NDP and BGP
 type: application
-version: 0.2.0
-appVersion: 0.2.0
+version: 0.3.0
+appVersion: 0.3.0
 kubeVersion: '>= 1.21.0-0'
 dependencies:
   - { name: crds, version: 0.1.0, condition: crds.enabled }
