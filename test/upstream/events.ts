@@ -115,7 +115,12 @@ export const EVENTS = {
   'rollout-new-clients': {
     async run({ installations }) {
       const forgetting = client.start(['sh', '-c', 'while sleep 1; do ip neighbor flush dev eth0; done'])
-      await Promise.all(installations.map(rollOutSpeakers)).finally(() => forgetting.kill())
+      try {
+        // In turn: a real node starts one speaker, and three would compete for its CPU time.
+        for (const installation of installations) await rollOutSpeakers(installation)
+      } finally {
+        forgetting.kill()
+      }
     },
   },
   drain: {
