@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { failuresOf, rowsOf } from './report.ts'
+import { failuresOf, rowsOf, toleratedOf } from './report.ts'
 import { type EventResult, type Measurement, outagesOf } from './results.ts'
 
 /** An outage in which every nth connection fails. */
@@ -57,4 +57,26 @@ test('the table shows a worse figure in bold', () => {
 test('an event that could not be measured fails', () => {
   const result = { cluster: 'workers', event: 'hang', phases: [], error: 'no routes' }
   assert.deepEqual(failuresOf(result), ['workers, hang: not measured: no routes'])
+})
+
+const flapOf = (upstream: Partial<Measurement>, ours: Partial<Measurement>) => ({
+  ...resultOf(upstream, ours),
+  event: 'link-flap',
+})
+
+test('resets by the default failover in a link flap are reported as worse, and tolerated', () => {
+  const result = flapOf(KEPT, RESET)
+  assert.deepEqual(failuresOf(result), [])
+  assert.match(toleratedOf(result).join(), /link-flap .*5 open connections were reset/)
+  assert.match(rowsOf(result)[0]!, /\*\*0 R\*\*/)
+})
+
+test('nothing else is tolerated in a link flap', () => {
+  for (const result of [
+    flapOf(KEPT, { ...RESET, installation: 'ha' }),
+    flapOf({ ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp' }),
+    flapOf(KEPT, { ...RESET, ...SIX_SECONDS }),
+    flapOf(KEPT, HUNG),
+  ])
+    assert.equal(failuresOf(result).length, 1)
 })

@@ -1,7 +1,9 @@
 /** The results as a Markdown table, and as a list of failures. */
 import {
+  type Difference,
   type EventResult,
   failingSeconds,
+  isTolerated,
   type Measurement,
   type Phase,
   POLICIES,
@@ -18,7 +20,7 @@ const columnOf = ({ protocol, policy }: (typeof COLUMNS)[number]) =>
   `${protocol === 'bgp' ? 'BGP' : 'layer 2'}, ${policy}`
 const titleOf = (event: string, { name }: Phase) => (name === 'return' ? `${event}, return` : event)
 
-function reasonsOf(ours: Measurement, { measurements }: Phase): string[] {
+function reasonsOf(ours: Measurement, { measurements }: Phase): Difference[] {
   const upstream = measurements.find(one => one.installation === 'upstream' && columnOf(one) === columnOf(ours))!
   return whyWorse(ours, upstream)
 }
@@ -54,12 +56,27 @@ export function tableOf(results: readonly EventResult[]): string {
   return [LEGEND, '', line(header), line(header.map(() => '---')), ...results.flatMap(rowsOf)].join('\n')
 }
 
-export function failuresOf({ cluster, event, phases, error }: EventResult): string[] {
+export function failuresOf(result: EventResult): string[] {
+  const { cluster, event, error } = result
   if (error !== undefined) return [`${cluster}, ${event}: not measured: ${error}`]
+  return linesOf(result, (ours, difference) => !isTolerated(event, ours, difference))
+}
+
+/** Where ours is worse for a known reason, which does not fail the test. */
+export function toleratedOf(result: EventResult): string[] {
+  return linesOf(result, (ours, difference) => isTolerated(result.event, ours, difference))
+}
+
+function linesOf(
+  { cluster, event, phases }: EventResult,
+  isWanted: (ours: Measurement, difference: Difference) => boolean,
+): string[] {
   return phases.flatMap(phase =>
     phase.measurements.flatMap(one => {
       const where = `${cluster}, ${titleOf(event, phase)} (${one.installation}, ${columnOf(one)})`
-      return reasonsOf(one, phase).map(reason => `${where}: ${reason}`)
+      return reasonsOf(one, phase)
+        .filter(difference => isWanted(one, difference))
+        .map(({ text }) => `${where}: ${text}`)
     }),
   )
 }

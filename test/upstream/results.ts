@@ -81,19 +81,36 @@ export function failingSeconds({ outages }: Measurement): number {
   return Math.max(...Object.values(outages).map(secondsOf))
 }
 
-/** The reasons for which ours is worse than upstream; none if it is not. */
-export function whyWorse(ours: Measurement, upstream: Measurement): string[] {
-  const reasons = whyNewConnectionsAreWorse(ours, upstream)
+/** A way in which ours is worse than upstream. */
+export interface Difference {
+  readonly figure: 'outage' | 'hung' | 'reset' | 'restarts'
+  readonly text: string
+}
+
+/**
+ * While a link is down, no other node can tell a flap from a crash. So a failover that is faster than upstream's also
+ * happens in flaps that upstream sits out, and only the privileged node agent can keep their connections.
+ */
+export function isTolerated(event: string, { installation, protocol }: Service, { figure }: Difference): boolean {
+  return event === 'link-flap' && installation === 'default' && protocol === 'layer2' && figure === 'reset'
+}
+
+/** Empty if ours is not worse than upstream. */
+export function whyWorse(ours: Measurement, upstream: Measurement): Difference[] {
+  const reasons = whyNewConnectionsAreWorse(ours, upstream).map((text): Difference => ({ figure: 'outage', text }))
   if (ours.open !== undefined && upstream.open !== undefined) {
     // Chance decides how many connections pass through a node, so only "some" and "none" are compared.
     const { reset, hung } = ours.open
     if (hung > MARGIN_HUNG[ours.policy] && upstream.open.hung === 0)
-      reasons.push(`${hung} open connections hang, and none of upstream's`)
+      reasons.push({ figure: 'hung', text: `${hung} open connections hang, and none of upstream's` })
     if (reset > 0 && upstream.open.reset + upstream.open.hung === 0)
-      reasons.push(`${reset} open connections were reset, and none of upstream's`)
+      reasons.push({ figure: 'reset', text: `${reset} open connections were reset, and none of upstream's` })
   }
   if ((ours.restarts ?? 0) > (upstream.restarts ?? 0))
-    reasons.push(`speakers restarted ${ours.restarts} times, upstream's ${upstream.restarts} times`)
+    reasons.push({
+      figure: 'restarts',
+      text: `speakers restarted ${ours.restarts} times, upstream's ${upstream.restarts} times`,
+    })
   return reasons
 }
 

@@ -14,7 +14,7 @@ import { metallbArchive, upstreamArchive } from '../cluster/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../cluster/setup/releases.ts'
 import { onClient, removeCluster, startCluster } from '../cluster/setup/start.ts'
 import { COMPARED_CLUSTERS, type ComparedCluster } from './clusters.ts'
-import { failuresOf, tableOf } from './report.ts'
+import { failuresOf, tableOf, toleratedOf } from './report.ts'
 import type { EventResult } from './results.ts'
 
 const OUTPUT = 'build/upstream'
@@ -83,11 +83,13 @@ function readResult(cluster: string, event: string): EventResult {
 
 function report(results: readonly EventResult[]): void {
   const failures = results.flatMap(failuresOf)
+  const tolerated = results.flatMap(toleratedOf)
   const hardware = `${cpus().length} × ${cpus()[0]?.model}`
-  const summary = { upstream: NEWEST_UPSTREAM, hardware, failures, results }
+  const summary = { upstream: NEWEST_UPSTREAM, hardware, failures, tolerated, results }
   mkdirSync(OUTPUT, { recursive: true })
   writeFileSync(join(OUTPUT, 'results.json'), JSON.stringify(summary, null, 2))
   console.log(`\n${tableOf(results)}\n`)
+  for (const line of tolerated) console.log(`worse, but tolerated: ${line}`)
   for (const failure of failures) console.error(`failed: ${failure}`)
   const failed = results.filter(result => failuresOf(result).length > 0).length
   appendReport({ passed: results.length - failed, failed, skipped: [] })
