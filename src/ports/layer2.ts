@@ -5,6 +5,8 @@ export interface AnnouncedAddress {
   readonly address: Address
   /** Names of the interfaces to answer on, or every usable one. */
   readonly interfaces: ReadonlySet<string> | 'all'
+  /** Further interfaces, which wait until the speaker has caught up after the loss of their carrier. */
+  readonly pausedOn?: readonly string[]
   /**
    * Nodes that owned the address before, the last owner first. This node asks the last owner to release the address,
    * and sends no gratuitous packets as long as each of them still forwards.

@@ -47,6 +47,8 @@ describe('node2', { skip: whyNoLab() ?? false }, () => {
     await waitFor(hasDroppedBoth, 'node2 to drop both other nodes')
   }
 
+  const plugIn = () => must(['ip', '-n', lab.plan.switch, 'link', 'set', 'node2', 'up'])
+
   function claimsAfter(repair: () => Promise<unknown>): Promise<string[]> {
     return claimsDuring(lab.client, lab.node('node2'), async () => {
       await repair()
@@ -70,6 +72,18 @@ describe('node2', { skip: whyNoLab() ?? false }, () => {
     assert.deepEqual(await claimsAfter(() => lab.heal()), own)
   })
 
+  test('announces its own addresses without the others when the switch has rebooted', async () => {
+    const resumed = () => lab.logs('speaker-node2').match(/.*"linkResumed".*/)?.[0]
+    assert.equal(resumed(), undefined, 'so far the others had taken its addresses')
+    const logged = lab.logs('speaker-node2').length
+    for (const node of ['node2', 'node1', 'node3']) await lab.cut(node, ['lan', 'mgmt'])
+    await waitFor(() => lab.logs('speaker-node2').includes('serviceAnnounced', logged), 'node2 to take other addresses')
+    await plugIn()
+    await answersAlone(own[0]!, 'node2')
+    assert.equal(JSON.parse(await waitFor(resumed, 'the log line')).addresses, own.length)
+    await lab.heal()
+  })
+
   test('takes only what nobody else serves when it returns and no node reaches the API server', async t => {
     await cutOff()
     await lab.apiserver.stop()
@@ -77,7 +91,6 @@ describe('node2', { skip: whyNoLab() ?? false }, () => {
       await lab.apiserver.start()
       await lab.heal()
     })
-    const plugIn = () => must(['ip', '-n', lab.plan.switch, 'link', 'set', 'node2', 'up'])
     assert.deepEqual(await claimsAfter(plugIn), own)
   })
 

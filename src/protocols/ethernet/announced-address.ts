@@ -4,6 +4,8 @@ import type { Mac } from '../../core/ip/index.ts'
 export interface AnnouncedOn {
   /** Names of interfaces. */
   readonly interfaces: ReadonlySet<string> | 'all'
+  /** Further interfaces, which wait until the speaker has caught up after the loss of their carrier. */
+  readonly pausedOn?: readonly string[]
   /** The caller's own number for the address. */
   readonly slot: number
   /**

@@ -43,6 +43,8 @@ export type FromWorker =
 /** An IPv4 address as a signed 32-bit number, an IPv6 address as a bigint: the two never meet. */
 export type Key = number | bigint
 
+export type Row = readonly [key: Key, address: AnnouncedOn]
+
 /** Part of a change of the table, in few objects: copying it between threads costs microseconds. */
 export interface TableChange {
   /** Addresses that are new or answered on other interfaces than before. */
@@ -51,6 +53,9 @@ export interface TableChange {
   readonly slots: readonly number[]
   readonly interfacesOf: readonly number[]
   readonly interfaceSets: readonly AnnouncedOn['interfaces'][]
+  /** For each of them its index in `pausedLists`. */
+  readonly pausedOf: readonly number[]
+  readonly pausedLists: readonly (readonly string[])[]
   /** For each of them its index in `previousOwnerLists`. */
   readonly previousOwnersOf: readonly number[]
   readonly previousOwnerLists: readonly (readonly string[])[]
@@ -64,11 +69,12 @@ export interface TableChange {
   readonly previousOwners: readonly (readonly [node: string, addresses: readonly Key[]])[]
 }
 
-export function announcedAddressesOf(change: TableChange): [key: Key, address: AnnouncedOn][] {
+export function announcedAddressesOf(change: TableChange): Row[] {
   return change.set.map((key, index) => [
     key,
     {
       interfaces: change.interfaceSets[change.interfacesOf[index]!]!,
+      pausedOn: change.pausedLists[change.pausedOf[index]!]!,
       slot: change.slots[index]!,
       previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
       previousMacs: change.previousMacLists[change.previousMacsOf[index]!]!,

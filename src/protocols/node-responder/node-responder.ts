@@ -11,6 +11,7 @@ import {
 } from '../responder/index.ts'
 import { arpTakeoverMessages, ndpTakeoverMessages, type Speakers } from '../takeover/index.ts'
 import { ClaimCounter } from './claims.ts'
+import { FormerAddresses } from './former-addresses.ts'
 import type { InterfaceChange } from './interface-table.ts'
 import { LineLimit } from './line-limit.ts'
 import {
@@ -19,10 +20,13 @@ import {
   type FromWorker,
   isIPv4,
   isIPv6,
+  type Key,
+  type Row,
   type TableChange,
   type ToWorker,
 } from './messages.ts'
-import { type Protocol, responderLogLine } from './responder-log.ts'
+import { type Protocol, responderLogLine, resumedLogLine } from './responder-log.ts'
+import { Scans } from './scans.ts'
 import { SilentLinks } from './silent-links.ts'
 
 /** The longest sleep during a takeover or a release, whose time limits have no timers of their own. */
@@ -69,6 +73,16 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   readonly #limit = new LineLimit(LINES_PER_SECOND)
   readonly #claims = new ClaimCounter(LINES_PER_SECOND)
   readonly #silent = new SilentLinks()
+  readonly #protocols = { arp: new ArpProtocol(), ndp: new NdpProtocol() }
+  readonly #scans = new Scans((link, key) =>
+    isIPv4(key) ? this.#arp.request(link, key) : this.#ndp.request(link, key),
+  )
+  readonly #former = new FormerAddresses({
+    scans: this.#scans,
+    rows: () => [...this.#arp.addresses, ...this.#ndp.addresses],
+    setRows: rows => this.#setRows(rows, [], this.#nowMs),
+    resumed: (link, addresses) => this.#options.post({ kind: 'log', ...resumedLogLine(link, addresses) }),
+  })
   /** Changes of interfaces that the main thread has not got yet. */
   #unsentChanges: readonly InterfaceChange[] = []
   #nowMs = 0
@@ -83,7 +97,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#arp = new NeighborResponder({
       ...common,
       ...options.arp,
-      protocol: new ArpProtocol(),
+      protocol: this.#protocols.arp,
       takeoverMessages: arpTakeoverMessages,
       framesPerSecond: arpFramesPerSecond ?? FRAMES_PER_SECOND,
       limitsGratuitous: arpFramesPerSecond !== undefined,
@@ -92,7 +106,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#ndp = new NeighborResponder({
       ...common,
       ...options.ndp,
-      protocol: new NdpProtocol(),
+      protocol: this.#protocols.ndp,
       takeoverMessages: ndpTakeoverMessages,
       report: event => this.#report('NDP', event),
     })
@@ -148,6 +162,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     if (now >= this.#retryAt) this.#retry(now)
     this.#arp.announce(now, ANNOUNCE)
     this.#ndp.announce(now, ANNOUNCE)
+    if (now >= this.#scans.nextMs) this.#scans.act(now)
     if (this.#releaseUntil < Infinity) this.#followRelease(now)
   }
 
@@ -156,7 +171,8 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     if (this.#unsentChanges.length > 0) return now
     const isBusy = this.#arp.needsPolling || this.#ndp.needsPolling || this.#releaseUntil < Infinity
     const responders = Math.min(this.#arp.nextAt() ?? Infinity, this.#ndp.nextAt() ?? Infinity)
-    return Math.min(responders, this.#silent.nextMs, this.#retryAt, isBusy ? now + BUSY_SLEEP_MS : Infinity)
+    const links = Math.min(this.#silent.nextMs, Math.max(now, this.#scans.nextMs))
+    return Math.min(responders, links, this.#retryAt, isBusy ? now + BUSY_SLEEP_MS : Infinity)
   }
 
   sendCounts(): void {
@@ -168,6 +184,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   }
 
   #queue(changes: readonly InterfaceChange[]): void {
+    this.#former.follow(changes)
     this.#unsentChanges = this.#unsentChanges.concat(changes)
   }
 
@@ -185,6 +202,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
           socket,
           receive: (frame, length) => {
             responder.receive(index, frame, length)
+            if (!this.#scans.isEmpty) this.#noteAnswer(index, frame, length)
             if (!this.#silent.isEmpty) this.#queue(this.#silent.received(index, frame))
           },
         }),
@@ -193,15 +211,24 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#options.socketsChanged(sockets)
   }
 
+  #noteAnswer(link: number, frame: Uint8Array, length: number): void {
+    const { arp, ndp } = this.#protocols
+    const reply = arp.readReply(frame, length) ?? ndp.readReply(frame, length)
+    if (reply !== undefined) this.#scans.noteAnswer(link, reply.target)
+  }
+
   #change(change: TableChange, now: number): void {
-    const rows = announcedAddressesOf(change)
-    const ipv4 = rows.filter((entry): entry is [number, AnnouncedOn] => isIPv4(entry[0]))
-    const ipv6 = rows.filter((entry): entry is [bigint, AnnouncedOn] => isIPv6(entry[0]))
     const targets = change.previousOwners
     this.#arp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv4)])))
     this.#ndp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv6)])))
-    this.#arp.change(ipv4, change.removed.filter(isIPv4), now)
-    this.#ndp.change(ipv6, change.removed.filter(isIPv6), now)
+    this.#setRows(this.#former.amend(announcedAddressesOf(change)), change.removed, now)
+  }
+
+  #setRows(rows: readonly Row[], removed: readonly Key[], now: number): void {
+    const ipv4 = rows.filter((entry): entry is [number, AnnouncedOn] => isIPv4(entry[0]))
+    const ipv6 = rows.filter((entry): entry is [bigint, AnnouncedOn] => isIPv6(entry[0]))
+    this.#arp.change(ipv4, removed.filter(isIPv4), now)
+    this.#ndp.change(ipv6, removed.filter(isIPv6), now)
     this.#noteFailures()
   }
 

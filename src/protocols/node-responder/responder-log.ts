@@ -45,6 +45,11 @@ export function responderLogLine(
   }
 }
 
+export function resumedLogLine(name: string, addresses: number): LogLine {
+  const msg = 'the link is back and no other node has taken its service IPs: announcing them again'
+  return { level: 'info', fields: { event: 'linkResumed', interface: name, addresses, msg } }
+}
+
 const SUPPRESSION_END = {
   noEvidence: 'the node does not answer on this interface',
   unreachable: 'the node no longer answers',

@@ -77,6 +77,7 @@ export class Layer2Table {
     const interfaceSets = new Distinct<AnnouncedOn['interfaces']>(interfaces =>
       interfaces === 'all' ? '' : JSON.stringify([...interfaces].sort()),
     )
+    const pausedLists = new Distinct<readonly string[]>(names => names.join('/'))
     const previousOwnerLists = new Distinct<readonly string[]>(nodes => nodes.join()) // the order matters
     const previousMacLists = new Distinct<readonly Mac[]>(macs => macs.join())
     return {
@@ -84,6 +85,8 @@ export class Layer2Table {
       slots: rows.map(({ slot }) => slot),
       interfacesOf: rows.map(({ interfaces }) => interfaceSets.of(interfaces)),
       interfaceSets: interfaceSets.all,
+      pausedOf: rows.map(({ pausedOn = [] }) => pausedLists.of(pausedOn)),
+      pausedLists: pausedLists.all,
       previousOwnersOf: rows.map(({ previousOwners = [] }) => previousOwnerLists.of(previousOwners)),
       previousOwnerLists: previousOwnerLists.all,
       previousMacsOf: rows.map(({ previousMacs = [] }) => previousMacLists.of(previousMacs)),
@@ -123,6 +126,7 @@ function addressOf(key: Key): Address {
 function sameRow(a: AnnouncedOn, b: AnnouncedAddress): boolean {
   return (
     sameSet(a.interfaces, b.interfaces) &&
+    sameList(a.pausedOn, b.pausedOn) &&
     sameList(a.previousOwners, b.previousOwners) &&
     sameList(a.previousMacs, b.previousMacs) &&
     a.isReclaimed === b.isReclaimed

@@ -64,6 +64,10 @@ export class NeighborResponder<K, L extends Link> {
     return new Map([...this.#open].map(([index, { link }]) => [index, link]))
   }
 
+  get addresses(): ReadonlyMap<K, AnnouncedOn> {
+    return this.#addresses
+  }
+
   setInterfaces(interfaces: readonly NetworkInterface[], nowMs: number): void {
     this.#interfaces = interfaces
     this.retry(nowMs)
@@ -122,6 +126,16 @@ export class NeighborResponder<K, L extends Link> {
    */
   query(name: string, key: K): void {
     this.#query.query(name, key)
+  }
+
+  /** Sends a request under the limit of gratuitous packets. */
+  request(link: number, key: K): 'sent' | 'limited' | 'closed' {
+    const { protocol, limitsGratuitous = true } = this.#options
+    const on = this.#open.get(link)
+    if (on === undefined) return 'closed'
+    if (limitsGratuitous && !this.#outbox.mayRequest(link, this.#nowMs)) return 'limited'
+    this.#trySend(link, protocol.request(key, on))
+    return 'sent'
   }
 
   /** Probes leave in order, as the limit of frames allows. */

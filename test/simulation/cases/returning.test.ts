@@ -1,6 +1,7 @@
 /** A node that returns takes no traffic that it cannot serve, and no clients of other nodes. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { CALM } from '../network/links.ts'
 import { nodeNames } from '../network/plan.ts'
 import { servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'
@@ -134,3 +135,20 @@ test('a node that loses its link while the only other speaker restarts takes no 
   await trial.during(10_000, 'link-down', ['node1'])
   await expectQuietReturn(trial, before)
 })
+
+/** All links are down until the client's entries have expired. Afterwards speakers are slow to find each other. */
+async function rebootSwitch(trial: Trial): Promise<void> {
+  await trial.during(65_000, 'link-down', trial.nodes)
+  trial.fault('api-unreachable', trial.nodes)
+  trial.world.network.links.conditions = { ...CALM, delayMs: 400 }
+  await trial.broadcast()
+}
+
+for (const kind of ['arp', 'ndp'] as const)
+  test(`after a reboot of the switch, slow speakers without the API server answer ${kind} at once`, async () => {
+    const trial = await Trial.start(3, { services: LOCAL.map((_, i) => servicePlan(i, kind, 'Local')) })
+    const before = trial.used.join()
+    await rebootSwitch(trial)
+    await trial.within(250, () => trial.used.join() === before)
+    await trial.throughout(10_000, () => trial.used.join() === before)
+  })

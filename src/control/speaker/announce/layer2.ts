@@ -243,6 +243,7 @@ export class Layer2Protocol implements AnnounceProtocol {
     return rows.map(({ interfaces, ...row }) => ({
       ...row,
       interfaces: interfaces === 'all' ? open : new Set([...interfaces].filter(name => open.has(name))),
+      pausedOn: [...paused].filter(name => interfaces === 'all' || interfaces.has(name)),
     }))
   }
 
