@@ -22,6 +22,7 @@ describe('a graceful restart of the owner', { skip }, () => {
     lab = await startLab({ name: 'takeover' })
     await lab.apply(DEMO_MANIFEST + SIX)
     address = await addressOf('web')
+    await allAreActive()
     owner = await ownerOf(address)
   })
   after(() => lab?.close())
@@ -33,12 +34,27 @@ describe('a graceful restart of the owner', { skip }, () => {
     }, `an address of ${name}`)
   const ownerOf = (ip: string) => waitFor(() => lab.owner(ip), `an owner of ${ip}`)
 
+  /** A speaker is ready before it has its addresses. ARP hides that: the interim owner names the owner's MAC. */
+  function allAreActive() {
+    const stateOf = (node: string) =>
+      lab
+        .logs(`speaker-${node}`)
+        .match(/(?<="the speaker is )\w+/g)
+        ?.at(-1)
+    return waitFor(() => lab.plan.nodes.every(({ name }) => stateOf(name) === 'Active'), 'all speakers to be active')
+  }
+
   /**
    * Waits until the owner has its address back. Asks from the router, because ARP replies would change the client's ARP
    * table.
    */
-  const ownerIsBack = () =>
-    waitFor(async () => (await arp(lab.router, address)).join() === lab.node(owner).mac, `${owner} alone to answer`)
+  async function ownerIsBack(): Promise<void> {
+    await allAreActive()
+    await waitFor(
+      async () => (await arp(lab.router, address)).join() === lab.node(owner).mac,
+      `${owner} alone to answer`,
+    )
+  }
 
   test('no request of 1,000 per second fails while the speaker restarts', async () => {
     const probe = new Probe(lab.client, `http://${address}/`, 1, 2000)
@@ -93,6 +109,7 @@ describe('a graceful restart of the owner', { skip }, () => {
       const from = await ownerOf(ip)
       const stop = await requestDuring(ip, () => lab.stopSpeaker(from))
       const back = await requestDuring(ip, () => lab.restartSpeaker(from))
+      await allAreActive()
       for (const { answers, macs } of [stop, back]) {
         assert.equal(macs.length, 2, 'both nodes must have replied')
         assert.deepEqual(answers.slice(2), [0], String(answers))
@@ -118,10 +135,8 @@ describe('a graceful restart of the owner', { skip }, () => {
     })
     assert.deepEqual([failover.before, failover.after === owner], [owner, false])
     assert.ok(failover.outageMs < 2000, `${failover.outageMs} ms`)
-    assert.match(
-      lab.logs(`speaker-${failover.after}`),
-      /gratuitous ARP no longer suppressed for .*: the node no longer answers/,
-    )
+    const line = /gratuitous ARP no longer suppressed for .*: the node no longer answers/
+    await waitFor(() => line.test(lab.logs(`speaker-${failover.after}`)), 'the log line, which follows the packets')
     await lab.heal()
     await ownerIsBack()
   })
