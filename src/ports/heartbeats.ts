@@ -23,8 +23,8 @@ export const STARTING: SpeakerStatus = { joining: true, interfaces: undefined }
 export interface DirectEvidence extends SpeakerStatus {
   /** Suspect: some packets are missing. Dead: no packet for too long. Left: its speaker has announced that it stops. */
   readonly state: 'alive' | 'suspect' | 'dead' | 'left'
-  /** Its packets arrive here, but it does not receive those of other live nodes. */
-  readonly cannotHearOthers: boolean
+  /** The live nodes whose packets it does not receive, if they are so many that the fault is its own. */
+  readonly doesNotHear: readonly string[]
   /**
    * Monotonic milliseconds of the last packet, or since when one is expected. May be outdated while the node is alive.
    */

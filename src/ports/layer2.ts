@@ -64,6 +64,11 @@ export interface AddressClaims {
   whoHas(address: Address, on: string): Promise<readonly Mac[]>
 }
 
+export interface AddressScans {
+  /** Sends one request for each address on the interface with this index. Resolves with those without an answer. */
+  findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]>
+}
+
 export interface ConflictProbes {
   /**
    * Sends one probe on each link for an address of the table: ARP (RFC 5227) or NDP (RFC 4862 section 5.4).

@@ -83,12 +83,10 @@ export interface PeerFacts {
   /** Every speaker that this one misses is missed by another one too, and by memberlist. A change causes no event. */
   readonly hasFoundAll: boolean
   /**
-   * It may be cut off although `reach` does not say so: the other speakers had stopped or are forgotten, or no
-   * heartbeats arrive, and memberlist loses and finds the nodes one by one.
+   * It misses speakers, and no heartbeats can confirm that: all others have stopped or are forgotten, or none arrive
+   * and memberlist loses and finds the nodes one by one. `reach` may still be `most`.
    */
-  readonly mayBeCutOff: boolean
-  /** By the rule of `--require-majority`. */
-  readonly isMinority: boolean
+  readonly hasUnconfirmedLoss: boolean
   /** It reaches exactly one other speaker. */
   readonly isPair: boolean
   readonly isAnotherActive: boolean

@@ -104,7 +104,7 @@ export class MembershipSetup {
 
   hear(node: string, state: DirectEvidence['state'], change: Partial<DirectEvidence> = {}): void {
     const heardMs = this.clock.monotonic()
-    this.#direct.set(node, { ...RUNNING, state, heardMs, cannotHearOthers: false, confirmedBy: [], ...change })
+    this.#direct.set(node, { ...RUNNING, state, heardMs, doesNotHear: [], confirmedBy: [], ...change })
     this.#watchers.heartbeats()
   }
 

@@ -37,7 +37,7 @@ export async function runExperiment({ command, folder, options, schedule, startT
 
   writeFileSync(file, `${JSON.stringify(header)}\n`)
   stack.use(await startRecording(testbed, header.services, record))
-  await sleep(boundMs('settled') + 1000)
+  await sleep(boundMs('established') + 1000)
   const injector = new Injector(testbed, record)
   await injector.run(schedule)
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.

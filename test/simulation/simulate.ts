@@ -21,7 +21,7 @@ export async function simulate(
   new Client(cluster, services)
 
   const bootMs = BOOT_MS + 1000 * setup.holdDownSeconds
-  const firstMs = bootMs + boundMs('settled') + 1000
+  const firstMs = bootMs + boundMs('established') + 1000
   for (const { beginMs, endMs, ...fault } of schedule)
     world.scheduler.after(fault.kind === 'speaker-pending' ? 0 : firstMs + beginMs, () => {
       world.scheduler.after(firstMs + endMs - world.now, cluster.inject(fault))

@@ -31,6 +31,7 @@ export function composeLayer2(
     metrics,
     log,
     verdicts,
+    lifecycle,
     reclaims: readDuration(flags, 'quiet-takeover') > 0,
   })
   const outage: OutageRule = new OutageRule({
@@ -55,7 +56,8 @@ export function composeLayer2(
     lifecycle,
     unanswered: new UnansweredAddresses({
       lifecycle,
-      claims: responder,
+      scans: responder,
+      services,
       interfaces: responder,
       membership,
       clock,

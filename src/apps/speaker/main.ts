@@ -59,7 +59,7 @@ function composeRoutes({ parts, features, announcing, config }: Speaker): Compos
     bgp: bgpSide.bgp,
     troubles: () => ({
       ...membershipSide.troubles(),
-      lostAddress: bindAddress?.isLost ? flags['ml-bindaddr'] : undefined,
+      lostAddress: bindAddress?.isViewFrozen ? flags['ml-bindaddr'] : undefined,
       ...merge(features.map(feature => feature.state?.())),
     }),
     frrK8s: bgpSide.frrK8s,

@@ -42,8 +42,12 @@ export interface Layer2Decision {
   readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
   readonly standbyFor: string | undefined
-  /** Another node wins, and with another record of the owner this one could. */
-  readonly losesWithRecord: boolean
+  /** Whether the controller has recorded an owner (`--no-fail-back`). */
+  readonly hasRecord: boolean
+  /** This node could announce, and another one wins. */
+  readonly losesElection: boolean
+  /** It loses only because another node is the recorded owner. */
+  readonly winsWithoutRecord: boolean
   /** Whether any node is elected. */
   readonly hasOwner: boolean
   readonly dependsOn: Dependency
@@ -120,11 +124,9 @@ export class Layer2Planner {
         return causeAgainst(eligibility, node, this.#state) ?? (leftOut ?? passedOver)?.code ?? 'electionLost'
       },
       standbyFor: better?.length === 1 ? better[0] : undefined,
-      losesWithRecord:
-        !wins &&
-        election.recordedOwner !== undefined &&
-        election.candidates.has(node) &&
-        !this.#state.minorities?.has(node),
+      hasRecord: election.recordedOwner !== undefined,
+      losesElection: !wins && election.candidates.has(node) && !this.#state.minorities?.has(node),
+      winsWithoutRecord: !wins && this.#winsWithoutRecord(node, election, better),
       hasOwner: election.candidates.size > 0,
       dependsOn: eligibility.candidates.has(node)
         ? this.#dependencyOfCandidate(node, election, better)
@@ -176,6 +178,11 @@ export class Layer2Planner {
     if (!election.candidates.has(node)) return NO_CANDIDATE
     const better = betterCandidates(node, election, hash)
     return { wins: better.length === 0, better }
+  }
+
+  #winsWithoutRecord(node: string, election: GroupElection, better: Rank['better'] = []): boolean {
+    if (election.recordedOwner === undefined || better.length > 1) return false
+    return this.#rankOf(node, { ...election, recordedOwner: undefined }).wins
   }
 
   #dependencyOfCandidate(node: string, election: GroupElection, better: Rank['better']): Dependency {

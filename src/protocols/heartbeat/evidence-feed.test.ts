@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { type DirectEvidence, STARTING } from '../../ports/index.ts'
 import { EvidenceFeed } from './index.ts'
 
-const ALIVE: DirectEvidence = { ...STARTING, state: 'alive', heardMs: 0, cannotHearOthers: false, confirmedBy: [] }
+const ALIVE: DirectEvidence = { ...STARTING, state: 'alive', heardMs: 0, doesNotHear: [], confirmedBy: [] }
 
 for (const [peers, takenAt, nextMs] of [
   [3, [0, 0.1, 0.2], Number.POSITIVE_INFINITY],

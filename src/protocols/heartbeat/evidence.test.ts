@@ -25,7 +25,7 @@ const returned = (node: string, presentMs: number): Peer => ({ ...peer(node, 'al
 /** Which peers confirm that `x` is missing, and which cannot hear others. */
 function judge(...peers: Peer[]): { confirmedBy: readonly string[] | undefined; cannotHear: string[] } {
   const evidence = evidenceOf(new Map(peers.map(one => [one.node, one])), 'self')
-  const cannotHear = [...evidence].filter(([, one]) => one.cannotHearOthers).map(([node]) => node)
+  const cannotHear = [...evidence].filter(([, one]) => one.doesNotHear.length > 0).map(([node]) => node)
   return { confirmedBy: evidence.get('x')?.confirmedBy, cannotHear }
 }
 

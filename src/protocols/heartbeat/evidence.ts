@@ -7,11 +7,13 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
   const heard = [...peers.values()].filter(({ state }) => state === 'alive' || state === 'suspect')
   const present = new Map(heard.map(({ node, presentMs }) => [node, presentMs]))
   present.set(self, Number.NEGATIVE_INFINITY)
-  const withoutReception = new Set<string>()
+  const unheard = new Map<string, string[]>()
   const confirmedBy = new Map<string, string[]>()
-  for (const peer of heard)
-    if (cannotHear(peer, present)) withoutReception.add(peer.node)
+  for (const peer of heard) {
+    const nodes = unheardBy(peer, present)
+    if (nodes.length > 0) unheard.set(peer.node, nodes)
     else for (const node of peer.missing) append(confirmedBy, node, peer.node)
+  }
   for (const peer of peers.values())
     if (peer.state === 'left') for (const node of missingWhenItLeft(peer, peers)) append(confirmedBy, node, peer.node)
   const evidence = new Map<string, DirectEvidence>()
@@ -23,7 +25,7 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
       interfaces,
       ...(report && { report }),
       ...(held && { held }),
-      cannotHearOthers: withoutReception.has(node),
+      doesNotHear: unheard.get(node) ?? [],
       confirmedBy: confirmedBy.get(node) ?? [],
     })
   }
@@ -48,10 +50,10 @@ const RETURN_INTERVALS = 2
  * A peer that misses two nodes that this node hears has a problem of its own. Its reports do not count as
  * confirmations.
  */
-function cannotHear({ missing, heardMs, intervalMs }: Peer, present: ReadonlyMap<string, number>): boolean {
+function unheardBy({ missing, heardMs, intervalMs }: Peer, present: ReadonlyMap<string, number>): string[] {
   const since = heardMs - RETURN_INTERVALS * intervalMs
   const wrong = missing.filter(node => (present.get(node) ?? Number.POSITIVE_INFINITY) <= since)
-  return wrong.length >= Math.min(2, present.size - 1)
+  return wrong.length >= Math.min(2, present.size - 1) ? wrong : []
 }
 
 /** The assumed number of speakers while no heartbeats arrive. */

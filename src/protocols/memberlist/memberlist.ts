@@ -52,6 +52,8 @@ export interface MemberlistOptions {
    * Whether heartbeats arrive from the node. Such a node is neither suspected nor declared dead for missing answers.
    */
   readonly hasHeartbeat?: (name: string) => boolean
+  /** Whether the helper is known to reach the target. Indirect probes prefer such helpers. */
+  readonly canRelay?: (helper: string, target: string) => boolean
   readonly label?: string
   /** [DMin, DMax, DCur]: the versions of the application's own protocol. */
   readonly delegateVersions?: readonly [number, number, number]
@@ -128,6 +130,7 @@ export class Memberlist {
       config,
       timingOf,
       hasHeartbeat,
+      canRelay: options.canRelay,
       members: this.#members,
       source: this.#source,
       send: (to, messages) => this.#packets.send(to, messages),

@@ -15,6 +15,7 @@ export interface ProberOptions {
   readonly members: Members
   readonly timingOf: (member: Member) => ProbeTiming
   readonly hasHeartbeat: (name: string) => boolean
+  readonly canRelay?: (helper: string, target: string) => boolean
   readonly source: Source
   /** Sends the messages in one packet, filled up with updates. */
   readonly send: (to: Endpoint, messages: readonly Message[]) => void
@@ -226,12 +227,15 @@ export class Prober {
 
   /** Asks other nodes to ping the target. Returns how many of them can send a nack in time. */
   #probeIndirectly(target: Member, { seqNo }: Ping, remainingMs: number): number {
-    const { members, config, random, source, send } = this.#options
+    const { members, config, random, source, send, canRelay = () => false } = this.#options
     const others = members.all().filter(member => member.state === 'alive' && member !== members.self)
-    const helpers = shuffled(
+    const candidates = shuffled(
       others.filter(({ name }) => name !== target.name),
       random,
-    ).slice(0, config.indirectChecks)
+    )
+    // With random helpers alone, a node that only one other reaches would die and return again and again.
+    const relays = candidates.filter(({ name }) => canRelay(name, target.name))
+    const helpers = [...new Set([...relays, ...candidates])].slice(0, config.indirectChecks)
     for (const helper of helpers) {
       const nack = maxVersion(helper) >= MIN_VERSION.nack
       const where = { target: target.addr, port: target.port, node: target.name }

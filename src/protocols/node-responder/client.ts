@@ -3,6 +3,7 @@ import { Listeners } from '../../core/listeners.ts'
 import {
   type AddressClaim,
   type AddressClaims,
+  type AddressScans,
   type AnnouncedAddress,
   type ArpProbes,
   type Clock,
@@ -23,7 +24,7 @@ import { COUNTERS, type Found, RECEIVED } from '../responder/index.ts'
 import { IgnoredCounter } from './ignored-counter.ts'
 import { InterfaceTable } from './interface-table.ts'
 import type { FromWorker, TableChange, ToWorker } from './messages.ts'
-import { keyOf, Layer2Table } from './table.ts'
+import { addressOf, keyOf, Layer2Table } from './table.ts'
 
 /** How often hosts are asked who has an address, and how long they have to answer each time. */
 const MAX_QUERIES = 3
@@ -84,7 +85,7 @@ class Deferred {
 }
 
 export class ResponderClient
-  implements Layer2Responder, AddressClaims, ArpProbes, ConflictProbes, RequestCounts, Interfaces, Task
+  implements Layer2Responder, AddressClaims, AddressScans, ArpProbes, ConflictProbes, RequestCounts, Interfaces, Task
 {
   readonly name = 'layer2 responder'
   readonly #options: ResponderClientOptions
@@ -98,6 +99,8 @@ export class ResponderClient
   readonly #probing: Record<Family, ((isSent: boolean) => void)[]> = { ipv4: [], ipv6: [] }
   /** Callers of `probe` that wait for answers, by address. */
   readonly #probed = new Map<string, (claim: AddressClaim) => void>()
+  /** Callers of `findUnanswered`, by the id of their scan. */
+  readonly #scans = new Map<number, (unanswered: readonly Address[]) => void>()
   readonly #thread: ResponderThread
   /** The interfaces that the running thread has reported so far, and the last complete list. */
   #incoming = new InterfaceTable()
@@ -181,6 +184,15 @@ export class ResponderClient
     return [...macs]
   }
 
+  async findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]> {
+    if (!this.#thread.isRunning) return []
+    const id = ++this.#lastId
+    this.#thread.post({ kind: 'scan', id, link, keys: addresses.map(keyOf) })
+    return new Promise<readonly Address[]>(resolve => this.#scans.set(id, resolve)).finally(() =>
+      this.#scans.delete(id),
+    )
+  }
+
   sendProbe(link: number, frame: Uint8Array, family: Family = 'ipv4'): Promise<boolean> {
     if (!this.#thread.isRunning) return Promise.resolve(false)
     this.#thread.post({ kind: 'probe', family, link, frame })
@@ -232,6 +244,7 @@ export class ResponderClient
     // A restarted thread does not know what was released.
     for (const promise of [this.#releasing, this.#released]) promise.resolve()
     for (const waiting of Object.values(this.#probing)) for (const resolve of waiting.splice(0)) resolve(false)
+    for (const resolve of this.#scans.values()) resolve([])
     this.#collect()
   }
 
@@ -286,6 +299,9 @@ export class ResponderClient
         break
       case 'probed':
         this.#probing[message.family].shift()?.(message.isSent)
+        break
+      case 'scanned':
+        this.#scans.get(message.id)?.(message.unanswered.map(addressOf))
         break
       case 'found':
         this.#foundListeners.notify(message)

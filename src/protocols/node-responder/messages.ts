@@ -22,6 +22,7 @@ export type ToWorker =
   | { readonly kind: 'reannounce'; readonly key: Key }
   | { readonly kind: 'query'; readonly key: Key; readonly interface: string }
   | { readonly kind: 'probe'; readonly family: Family; readonly link: number; readonly frame: Uint8Array }
+  | { readonly kind: 'scan'; readonly id: number; readonly link: number; readonly keys: readonly Key[] }
   | { readonly kind: 'release' }
 
 export type FromWorker =
@@ -33,6 +34,7 @@ export type FromWorker =
   | { readonly kind: 'previousOwnerLost'; readonly node: string }
   | QuerySent
   | Found
+  | { readonly kind: 'scanned'; readonly id: number; readonly unanswered: readonly Key[] }
   /** One for each probe, in their order within a family. */
   | { readonly kind: 'probed'; readonly family: Family; readonly isSent: boolean }
   /** The shared counters may have changed too. */

@@ -145,6 +145,11 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
         responder.sendProbe({ link, frame, done: isSent => post({ kind: 'probed', family, isSent }) })
         break
       }
+      case 'scan':
+        this.#scans.start(message.link, message.keys, unanswered =>
+          post({ kind: 'scanned', id: message.id, unanswered }),
+        )
+        break
       case 'release':
         this.#release(now)
         break

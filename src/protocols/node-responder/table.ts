@@ -119,7 +119,7 @@ export function keyOf({ family, value }: Address): Key {
   return family === 'ipv4' ? Number(value) | 0 : value
 }
 
-function addressOf(key: Key): Address {
+export function addressOf(key: Key): Address {
   return isIPv4(key) ? { family: 'ipv4', value: BigInt(key >>> 0) } : { family: 'ipv6', value: key }
 }
 

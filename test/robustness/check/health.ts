@@ -30,8 +30,8 @@ export function isHealthy(node: string, moment: Moment): boolean {
 
 /** The check of kube-proxy has no reason to prefer another node. */
 export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
-  const { syncedAt, trustedUntil, portlessAt, portSeenUntil } = nodes[node]!
-  return (clockMs >= syncedAt || clockMs < trustedUntil) && (clockMs >= portlessAt || clockMs >= portSeenUntil)
+  const { syncedAt, trustedUntil, noHealthPortAt, portSeenUntil } = nodes[node]!
+  return (clockMs >= syncedAt || clockMs < trustedUntil) && (clockMs >= noHealthPortAt || clockMs >= portSeenUntil)
 }
 
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {

@@ -27,7 +27,7 @@ export const problemIf = (isWrong: boolean, text: string) => (isWrong ? [text] :
 export const announces = (node: string, address: string, { announcers }: Moment) =>
   announcers[address]?.includes(node) ?? false
 export const holdDownMs = ({ options }: Run) => 1000 * MAX_HOLD_DOWN_FACTOR * options.holdDownSeconds
-export const settleMs = (run: Run) => boundMs('settled') + holdDownMs(run)
+export const settleMs = (run: Run) => boundMs('established') + holdDownMs(run)
 
 export function byNode<T>({ options }: Header, make: (node: string) => T): Record<string, T> {
   return Object.fromEntries(options.nodes.map(node => [node, make(node)]))

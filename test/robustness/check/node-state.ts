@@ -29,7 +29,7 @@ export interface NodeState {
   /** When the speakers have got over the last change of nodes or network. */
   readonly calmAt: number
   /** When the speaker has served long enough in a cluster without health ports. */
-  readonly portlessAt: number
+  readonly noHealthPortAt: number
   /** Until when it may count that some node has opened its health port. */
   readonly portSeenUntil: number
 }
@@ -66,7 +66,7 @@ export const AT_START: NodeState = {
   syncedAt: 0,
   trustedUntil: 0,
   calmAt: boundMs('served'),
-  portlessAt: boundMs('portless'),
+  noHealthPortAt: boundMs('no-health-port'),
   portSeenUntil: 0,
 }
 
@@ -105,13 +105,13 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
     outOfTurnUntil: endOf('unready', state.outOfTurnUntil, isEndedByHand, staysUnready),
     rulesAt: endOf('starting', state.rulesAt, faults.hit(node, ...ENDS_PROGRAMS), isProxyStuck),
     syncedAt: Math.max(state.syncedAt, endOf(proxyStart, state.syncedAt, !faults.runsKubeProxy(node), !hasApi)),
-    portlessAt: endOf(
-      'portless',
-      state.portlessAt,
+    noHealthPortAt: endOf(
+      'no-health-port',
+      state.noHealthPortAt,
       expectsPort,
       clockMs < state.portSeenUntil || !faults.hasLink(node),
     ),
-    portSeenUntil: endOf('portless', state.portSeenUntil, faults.has('health-port-opens'), false),
+    portSeenUntil: endOf('no-health-port', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.
     speakerView: nextView(state.speakerView, clockMs, {
       isCutOff: !hasApi || isLate,

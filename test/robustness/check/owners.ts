@@ -116,35 +116,39 @@ function isFit(node: string, service: WatchedService, moment: Moment, run: Run):
 /** For each moment: whether hold-down is over for the node. None is held after all have been without a link. */
 function pastHoldDown(node: string, run: Run, fit: readonly boolean[]): boolean[] {
   const { moments, options } = run
-  const isLongAfterOutage = throughout(moments, [boundMs('settled'), 0], ({ faults }) =>
+  const isLongAfterOutage = throughout(moments, [boundMs('established'), 0], ({ faults }) =>
     options.nodes.some(other => faults.hasLink(other)),
   )
   let untilMs = settleMs(run)
   return moments.map(({ clockMs, faults }, i) => {
     const isConnected = options.nodes.every(other => !faults.hasLink(other) || faults.reach(node, other))
-    if (!isLongAfterOutage[i] && clockMs > boundMs('settled') && options.holdDownSeconds * 1000 > boundMs('settled'))
+    if (
+      !isLongAfterOutage[i] &&
+      clockMs > boundMs('established') &&
+      options.holdDownSeconds * 1000 > boundMs('established')
+    )
       untilMs = 0
     else if (!fit[i] || !isConnected) untilMs = clockMs + settleMs(run)
     return options.holdDownSeconds === 0 || clockMs >= untilMs
   })
 }
 
-/** For each node and moment: whether the node announced the address when it was settled, and is still settled. */
-function settledAnnouncers(run: Run, { service, address }: Subject): Record<string, boolean[]> {
+/** For each node and moment: whether the node announced the address when it was established, and still is. */
+function establishedAnnouncers(run: Run, { service, address }: Subject): Record<string, boolean[]> {
   const { moments } = run
   // A session can end up to its hold time after a fault.
-  const beforeMs = service.protocol === 'bgp' ? boundMs('served') : boundMs('settled')
+  const beforeMs = service.protocol === 'bgp' ? boundMs('served') : boundMs('established')
   return byNode(run, node => {
     const fit = moments.map(moment => isFit(node, service, moment, run))
     const isFree = pastHoldDown(node, run, fit)
     let holds = false
-    return throughout(moments, [beforeMs, LAG_MS], (_, i) => fit[i]!).map((isSettled, i) => {
+    return throughout(moments, [beforeMs, LAG_MS], (_, i) => fit[i]!).map((isEstablished, i) => {
       const moment = moments[i]!
       const hasSuccessor = run.options.nodes.some(
         other => announces(other, address, moment) && isPreferred(other, node, service, run),
       )
       holds =
-        isSettled &&
+        isEstablished &&
         (service.protocol === 'bgp' || isFree[i]!) &&
         !hasSuccessor &&
         (holds || announces(node, address, moment))
@@ -156,15 +160,15 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
 export function noTakeover(run: Run, subject: Subject): Judge {
   const { service, address } = subject
   const { moments } = run
-  const owns = settledAnnouncers(run, subject)
+  const owns = establishedAnnouncers(run, subject)
   // Without link a node knows that it is cut off. Behind a partition, or frozen, it needs time to find the owner again.
   const knows = (node: string, owner: string, moment: Moment) =>
     !moment.faults.hasLink(node) ||
     (moment.faults.reach(node, owner) && isResponsive(node, moment) && !isOutdated(node, service, moment))
   const knowsOwner = (node: string, owner: string, i: number) =>
-    throughout(moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))[i]
+    throughout(moments, [boundMs('established'), LAG_MS], moment => knows(node, owner, moment))[i]
   const lacksEndpoint = byNode(run, node =>
-    throughout(moments, [boundMs('settled'), LAG_MS], ({ endpoints }) => !endpoints[service.name]?.includes(node)),
+    throughout(moments, [boundMs('established'), LAG_MS], ({ endpoints }) => !endpoints[service.name]?.includes(node)),
   )
   return (moment, i) => {
     const { event } = moment
@@ -185,7 +189,7 @@ export function noTakeover(run: Run, subject: Subject): Judge {
 
 export function noWithdrawal(run: Run, subject: Subject): Judge {
   const { service, address } = subject
-  const holds = settledAnnouncers(run, subject)
+  const holds = establishedAnnouncers(run, subject)
   // The client does not see the successor if that cannot reach it.
   const isHidden = (node: string, { faults }: Moment) => faults.hasLink(node) && !faults.reach(node, 'client')
   const hasRejoined = byNode(run, node =>

@@ -25,13 +25,14 @@ const REAL_CLIENT_MS = 2000
 /** Memberlist alone finds this many dead nodes within the bound of `served`. */
 const LOSSES_WITHIN_BOUND = 3
 
-export function servedBoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
+export function servedBoundMs(run: Run, subject: Subject, first: Moment, last: Moment): number {
+  if (subject.service.protocol === 'bgp') return boundMs('served')
+  const mayMissRecord = run.options.noFailBack && run.options.nodes.some(node => mayMissChanges(node, first))
+  return layer2BoundMs(run, subject, first, last) + (mayMissRecord ? boundMs('missed-record') : 0)
+}
+
+function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
   const { moments, options, simulated } = run
-  if (service.protocol === 'bgp') return boundMs('served')
-  if (options.noFailBack && options.nodes.some(node => mayMissChanges(node, first)))
-    return (
-      boundMs('outdated') + boundMs('served') + boundMs('per-address') * (simulated?.addresses ?? run.services.length)
-    )
   const recent = moments.filter(({ clockMs }) => clockMs > first.clockMs - boundMs('served') && clockMs <= last.clockMs)
   const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(
     ({ kind }) => !HARMLESS.includes(kind),

@@ -61,19 +61,31 @@ test('two speakers that have lost the API server at different times agree on one
   await trial.expectNoMove(60_000)
 })
 
-test('with --no-fail-back, a speaker with outdated records takes the addresses that nobody answers for', async () => {
-  const trial = await Trial.start(3, { noFailBack: true })
-  await trial.during(QUIET_MS, 'node-drained', ['node2', 'node3'])
-  await trial.world.run(1000)
-  trial.fault('api-unreachable', ['node3'])
-  await trial.expectNoMove(70_000)
-  await trial.during(QUIET_MS, 'node-drained', ['node1', 'node3'])
-  await trial.expectOwners(0, 'node2')
-  trial.fault('reboot', ['node2'])
-  await trial.world.run(1000)
-  assert.ok(trial.owners.includes(''), 'node1 elects node3 for some addresses, which elects node1')
-  await trial.within(25_000, () => trial.isAmong(trial.nodes))
-  await trial.expectNoMove(20_000)
+for (const [knowledge, outageMs] of [
+  ['has noticed', 70_000],
+  ['has not noticed', 0],
+] as const)
+  test(`with --no-fail-back, a speaker that ${knowledge} the outage takes what nobody answers for`, async () => {
+    const trial = await Trial.start(3, { ...plainSetup(3, 100), noFailBack: true })
+    await trial.during(QUIET_MS, 'node-drained', ['node2', 'node3'])
+    await trial.world.run(1000)
+    trial.fault('api-unreachable', ['node3'])
+    await trial.expectNoMove(outageMs)
+    await trial.during(QUIET_MS, 'node-drained', ['node1', 'node3'])
+    await trial.expectOwners(0, 'node2')
+    trial.fault('reboot', ['node2'])
+    await trial.world.run(600)
+    assert.ok(trial.owners.includes(''), 'node1 elects node3 for some addresses, which elects node1')
+    await trial.within(2000, () => trial.isAmong(trial.nodes))
+    await trial.expectNoMove(20_000)
+  })
+
+test('with --no-fail-back, a speaker that has missed its own record takes its addresses again', async () => {
+  const trial = await Trial.start(2, { noFailBack: true })
+  trial.fault('watches-lag', ['node2'])
+  await trial.during(10_000, 'reboot', ['node1'])
+  await trial.within(10_000, () => trial.owners.includes(''))
+  await trial.expectOwners(3000, 'node2')
 })
 
 test('with --no-fail-back, addresses stay away from a node that rebooted with the leading controller', async () => {

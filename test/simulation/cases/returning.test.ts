@@ -152,3 +152,13 @@ for (const kind of ['arp', 'ndp'] as const)
     await trial.within(250, () => trial.used.join() === before)
     await trial.throughout(10_000, () => trial.used.join() === before)
   })
+
+test('a link that has resumed after a reboot of the switch is paused again when it fails alone', async () => {
+  const trial = await Trial.start(3, { services: LOCAL })
+  await rebootSwitch(trial)
+  await trial.within(250, () => trial.used.includes('node1'))
+  trial.world.network.links.conditions = CALM
+  await trial.during(20_000, 'link-down', ['node1'])
+  await trial.broadcast()
+  await trial.throughout(1000, () => !trial.used.includes('node1'))
+})

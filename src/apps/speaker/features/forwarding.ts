@@ -16,6 +16,7 @@ export function forwardingCheck(context: SpeakerContext): SpeakerFeature {
     get: httpGet(host.streams, clock),
     passingProblem: port === 0 ? undefined : passingCheck(openSocket, port, clock),
     membership,
+    lifecycle: context.lifecycle,
     sessions: context.bgpSide.bgp,
     services: caches.services,
     nodes: caches.nodes,

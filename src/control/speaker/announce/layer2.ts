@@ -99,7 +99,7 @@ export class Layer2Protocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = planner.decide(admitted, node)
         const { key } = admitted.service
-        unanswered?.note(admitted, decision.losesWithRecord ? decision.interfaces : undefined)
+        unanswered?.note(admitted, decision, this.#announced.has(key))
         if (decision.announces || unanswered?.has(key)) {
           const wasInterimOwner = this.isInterimOwner(key)
           if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true

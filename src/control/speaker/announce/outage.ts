@@ -15,29 +15,21 @@ import type {
   Timer,
   Watches,
 } from '../../../ports/index.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+import { DURATIONS, type Lifecycle, yieldsTo } from '../lifecycle/index.ts'
 
 export interface OutageRuleOptions {
   readonly node: string
   readonly claims: AddressClaims
   readonly membership: ApiIsolation & Members & SpeakerLookup & Pick<Joining, 'starting'>
-  readonly watches: Watches
+  readonly watches: Pick<Watches, 'isBehind'>
   readonly interfaces: Pick<Interfaces, 'current'>
   /** Whether this node has decided to announce the address. */
   readonly announces: (ip: string) => boolean
-  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
   readonly clock: Clock
   readonly log: Logger
 }
 
-/** In an ordinary takeover the former owner gives the address up within this time after the claim. */
-const PATIENCE_MS = 300
-/** A lasting conflict makes a speaker reopen its watches at most this often. */
-const RECONNECT_MS = 5000
-/** A former owner that yielded answers again this soon after the new owner gives the address up. */
-const QUERY_AGAIN_MS = 500
-/** Between queries about different addresses. Each is a broadcast, and switches limit ARP frames. */
-const PAUSE_MS = 200
 /**
  * After so many addresses in a row that a node no longer answers for, it has probably given up all that were left to
  * it.
@@ -45,8 +37,6 @@ const PAUSE_MS = 200
 const GIVEN_UP = 3
 /** After so many addresses in a row that a node does answer for, its other claims are believed without a query. */
 const CONFIRMED = 10
-/** Another node may take over from a failed owner within this time. */
-const NEW_OWNER_MS = 1000
 
 /** An address of this node that another speaker claimed. */
 interface Contested {
@@ -65,8 +55,7 @@ interface Contested {
 /**
  * A speaker that has lost the API server or its memberlist address is isolated: it decides on stale information. If
  * another speaker answers for one of its addresses too, it leaves the address to that speaker, and queries regularly
- * whether that one still answers. Of two speakers without the API server, the one whose node name comes first keeps the
- * address.
+ * whether that one still answers. The lifecycle decides both; this class keeps the addresses, and sends the queries.
  */
 export class OutageRule implements Task {
   readonly name = 'API server outage'
@@ -75,7 +64,6 @@ export class OutageRule implements Task {
   readonly #listeners = new Listeners()
   #subscriptions: (() => void)[] = []
   #timer: Timer | undefined
-  #reconnectedMs = Number.NEGATIVE_INFINITY
   #isQuerying = false
   /** The node that was last found not to answer, and for how many addresses in a row. */
   #silent = { node: '', count: 0 }
@@ -131,7 +119,7 @@ export class OutageRule implements Task {
       interface: name,
       claimedMs: nowMs,
       claimant,
-      queryAtMs: nowMs + PATIENCE_MS,
+      queryAtMs: nowMs + DURATIONS.takeover,
       incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
@@ -155,7 +143,7 @@ export class OutageRule implements Task {
 
   #scheduleTick(): void {
     this.#timer?.cancel()
-    if (this.#contested.size > 0) this.#timer = this.#options.clock.after(PAUSE_MS, () => this.#tick())
+    if (this.#contested.size > 0) this.#timer = this.#options.clock.after(DURATIONS.betweenQueries, () => this.#tick())
   }
 
   get #staleness(): Reason | undefined {
@@ -164,7 +152,7 @@ export class OutageRule implements Task {
 
   /** The membership is frozen then, so it lacks the speakers that have returned or joined since. */
   get #hasLostAddress(): boolean {
-    return this.#staleness?.code === 'memberlistAddressLost'
+    return this.#options.lifecycle.conduct.isolation.fromAddress
   }
 
   /** A speaker that this one cannot know goes by its MAC. */
@@ -182,14 +170,13 @@ export class OutageRule implements Task {
     for (const [ip] of this.#overdue()) if (!this.#options.announces(ip)) this.#contested.delete(ip)
   }
 
-  /** Two owners mean that one of them has missed a change. A dead watch looks like a quiet one for up to 45 s. */
+  /** Two owners mean that one of them has missed a change. */
   #checkWatches(): void {
-    const { watches, clock } = this.#options
+    const { lifecycle } = this.#options
     this.#waitForStartingClaimants()
-    for (const [ip, { claimedMs }] of this.#overdue()) if (claimedMs <= this.#reconnectedMs) this.#contested.delete(ip)
-    if (this.#overdue().length === 0 || clock.monotonic() - this.#reconnectedMs < RECONNECT_MS) return
-    this.#reconnectedMs = clock.monotonic()
-    watches.reconnect()
+    for (const [ip, { claimedMs }] of this.#overdue())
+      if (claimedMs <= lifecycle.conduct.verifiedMs) this.#contested.delete(ip)
+    if (this.#overdue().length > 0) lifecycle.send('verify watches')
   }
 
   /** A starting speaker claims its addresses before it becomes active, and only then does this one give them up. */
@@ -198,7 +185,8 @@ export class OutageRule implements Task {
     const { membership, clock } = this.#options
     const starting = membership.starting?.()
     for (const contested of this.#contested.values())
-      if (starting?.has(contested.claimant ?? '')) contested.queryAtMs = clock.monotonic() + PAUSE_MS + PATIENCE_MS
+      if (starting?.has(contested.claimant ?? ''))
+        contested.queryAtMs = clock.monotonic() + DURATIONS.betweenQueries + DURATIONS.takeover
   }
 
   #endYielding(): void {
@@ -228,7 +216,7 @@ export class OutageRule implements Task {
     this.#isQuerying = false
     if (this.#contested.get(ip) !== contested || this.#staleness === undefined) return
     const owner = macs.flatMap(mac => this.#speakerOf(mac) ?? []).find(node => this.#yieldsTo(node, contested))
-    contested.queryAtMs = clock.monotonic() + QUERY_AGAIN_MS
+    contested.queryAtMs = clock.monotonic() + DURATIONS.queryAgain
     if (owner === undefined) this.#contested.delete(ip)
     if (owner !== undefined) this.#silent = { node: '', count: 0 }
     if (owner === contested.owner) return
@@ -253,10 +241,14 @@ export class OutageRule implements Task {
   }
 
   #yieldsTo(other: string, { owner }: Contested): boolean {
-    const { node, membership } = this.#options
-    if (other === node) return false
-    if (!membership.members()?.has(other)) return this.#hasLostAddress
-    return other === owner || !membership.isolated?.().has(other) || other < node
+    const { node, membership, lifecycle } = this.#options
+    const rival = {
+      node: other,
+      isMember: membership.members()?.has(other) === true,
+      isIsolated: membership.isolated?.().has(other) === true,
+      hasAddress: other === owner,
+    }
+    return yieldsTo(rival, node, lifecycle.conduct.isolation)
   }
 
   /**
@@ -267,7 +259,11 @@ export class OutageRule implements Task {
     const nowMs = this.#options.clock.monotonic()
     const left = [...this.#contested].filter(([, { owner }]) => owner === node)
     for (const [ip, contested] of left) {
-      this.#contested.set(ip, { interface: contested.interface, claimedMs: nowMs, queryAtMs: nowMs + NEW_OWNER_MS })
+      this.#contested.set(ip, {
+        interface: contested.interface,
+        claimedMs: nowMs,
+        queryAtMs: nowMs + DURATIONS.newOwner,
+      })
       this.#log(ip, undefined)
     }
     if (left.length > 0) this.#listeners.notify()

@@ -297,15 +297,15 @@ export class SpeakerController implements Task {
   }
 
   #state(config: Config): ClusterState {
-    const { membership } = this.#options
-    const minority = membership.minority?.()
+    const { membership, lifecycle } = this.#options
+    const minority = lifecycle.conduct.isolation.fromMajority
     return {
       config,
       nodes: new Map(this.#nodes.nodes),
       members: membership.members(),
       interfaces: membership.interfaces(),
       reports: membership.reports(),
-      isColdStart: this.#options.lifecycle.conduct.isColdStart,
+      isColdStart: lifecycle.conduct.isColdStart,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),

@@ -1,93 +1,173 @@
 /**
  * With `--no-fail-back`, a speaker without the API server may have an outdated record of an owner. It then elects
- * another node while the others elect this one, and nobody answers. So it asks on the link for each address that it
+ * another node while the others elect this one, and nobody answers. So it asks on the link for the addresses that it
  * could own, and takes those without an answer. The outage rule gives them up again if another speaker claims them.
  */
+import type { ServiceResource } from '../../../api/kubernetes/index.ts'
 import type { Admitted, Layer2Decision } from '../../../core/announcement/index.ts'
 import { type Address, formatAddress, isInSubnet } from '../../../core/ip/index.ts'
+import { objectKey } from '../../../core/object.ts'
 import {
-  type AddressClaims,
+  type AddressScans,
   type Clock,
+  type Informer,
   type Interfaces,
   type Logger,
   type Members,
   sleep,
 } from '../../../ports/index.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+import { DURATIONS, type Lifecycle } from '../lifecycle/index.ts'
 
 export interface UnansweredOptions {
-  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
-  readonly claims: Pick<AddressClaims, 'whoHas'>
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
+  readonly scans: AddressScans
   readonly interfaces: Pick<Interfaces, 'current'>
+  readonly services: Informer<ServiceResource>
   readonly membership: Members
   readonly clock: Clock
   readonly log: Logger
 }
 
-/** An address must be unanswered in two rounds, so that a failover of the others has time to end. */
-const BETWEEN_ROUNDS_MS = 3000
-/** The API server may be down for all speakers. Together they then ask for ten addresses a second at most. */
-const PAUSE_MS_PER_SPEAKER = 100
+/** An address must be unanswered so many times, because a frame may be lost or its owner may be busy. */
+const SCANS = 3
 
-interface Doubt {
-  readonly address: Address
-  readonly interfaces: Layer2Decision['interfaces']
-  silentRounds: number
+/** A Service whose election this node loses, and could win with another record. */
+interface Candidacy {
+  readonly service: string
+  address: Address
+  interfaces: Layer2Decision['interfaces']
+  /** The others elect this node if they know of a later owner, which has failed. */
+  winsWithoutRecord: boolean
+  /** The others elect this node if it has missed its own record. */
+  wasOwner?: boolean
+  isTaken?: boolean
 }
 
 export class UnansweredAddresses {
   readonly #options: UnansweredOptions
-  /** By Service. Undefined unless the speaker has lost the API server and nothing else. */
-  #doubts: Map<string, Doubt> | undefined
+  /** By Service. */
+  readonly #candidacies = new Map<string, Candidacy>()
+  #hasSeenRecord = false
+  #hasChanged = false
+  #isChecking = false
+  #isSampling = false
+  #listener = () => {}
 
   constructor(options: UnansweredOptions) {
     this.#options = options
   }
 
-  /** Call it with each decision. `interfaces` is undefined unless another record would make this node the owner. */
-  note({ service, addresses }: Admitted, interfaces: Doubt['interfaces'] | undefined): void {
-    if (interfaces === undefined) this.#doubts?.delete(service.key)
-    else if (!this.#doubts?.has(service.key))
-      this.#doubts?.set(service.key, { address: addresses[0]!, interfaces, silentRounds: 0 })
+  /** Call it with each decision. `isAnnounced`: this node has announced the Service until now. */
+  note({ service: { key }, addresses }: Admitted, decision: Layer2Decision, isAnnounced: boolean): void {
+    const { hasRecord, losesElection, winsWithoutRecord, interfaces } = decision
+    this.#hasSeenRecord ||= hasRecord
+    if (!this.#hasSeenRecord || !losesElection) return void this.#candidacies.delete(key)
+    const current = { service: key, address: addresses[0]!, interfaces, winsWithoutRecord }
+    this.#candidacies.set(key, Object.assign(this.#candidacies.get(key) ?? { wasOwner: isAnnounced }, current))
   }
 
   has(service: string): boolean {
-    return (this.#doubts?.get(service)?.silentRounds ?? 0) >= 2
+    return this.#candidacies.get(service)?.isTaken === true
   }
 
-  /** Follows the lifecycle, and calls the listener when the Services have to be decided again. */
+  /** Starts the checks, and calls the listener when the Services have to be decided again. */
   subscribe(listener: () => void): () => void {
-    const { lifecycle } = this.#options
-    return lifecycle.subscribe(['name'], () => {
-      const before = this.#doubts
-      this.#doubts = lifecycle.conduct.name === 'Isolated(API)' ? new Map() : undefined
-      if (this.#doubts !== undefined) void this.#askInRounds(this.#doubts, listener)
-      if (this.#doubts !== before) listener()
-    })
-  }
-
-  async #askInRounds(doubts: ReadonlyMap<string, Doubt>, found: () => void): Promise<void> {
-    const { membership, clock, log } = this.#options
-    while (this.#doubts === doubts) {
-      await sleep(clock, BETWEEN_ROUNDS_MS)
-      for (const [service, doubt] of doubts) {
-        if (this.#doubts !== doubts || this.has(service)) continue
-        doubt.silentRounds = (await this.#isUnanswered(doubt)) ? doubt.silentRounds + 1 : 0
-        if (this.has(service)) {
-          const msg = 'no node answers for the service IP, and the record of its owner may be outdated: announcing it'
-          log.warn({ event: 'apiServerLost', service, ip: formatAddress(doubt.address), msg })
-          found()
-        }
-        await sleep(clock, PAUSE_MS_PER_SPEAKER * (membership.members()?.size ?? 1))
-      }
+    const { lifecycle, membership, services } = this.#options
+    this.#listener = listener
+    const subscriptions = [
+      membership.subscribe(() => void this.#checkAfterChanges()),
+      lifecycle.subscribe(['name'], () => void Promise.all([this.#checkAfterChanges(), this.#sample()])),
+      lifecycle.subscribe(['mayTakeUnanswered'], () => this.#giveBack()),
+      services.subscribe(({ kind, object }) => {
+        if (kind === 'deleted') this.#candidacies.delete(objectKey(object.metadata))
+      }),
+    ]
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe()
     }
   }
 
-  /** Silence means something only on a working link in the subnet of the address. */
-  async #isUnanswered({ address, interfaces: names }: Doubt): Promise<boolean> {
-    const { interfaces, claims } = this.#options
-    const selected = interfaces.current().filter(({ name }) => names === 'all' || names.has(name))
-    const link = selected.find(one => one.carrier && !one.isSilent && isInSubnet(address, one))
-    return link !== undefined && (await claims.whoHas(address, link.name)).length === 0
+  /** A change among the speakers may have made this node the owner in the eyes of the others. */
+  async #checkAfterChanges(): Promise<void> {
+    this.#hasChanged = true
+    if (this.#isChecking || !this.#hasSeenRecord) return
+    this.#isChecking = true
+    while (this.#hasChanged) {
+      this.#hasChanged = false
+      await sleep(this.#options.clock, DURATIONS.takeover)
+      const likely = [...this.#candidacies.values()].filter(one => one.winsWithoutRecord || one.wasOwner)
+      if (likely.length === 0) continue
+      if (await this.#areWatchesCurrent()) for (const one of likely) one.wasOwner = false
+      else await this.#takeUnanswered(likely)
+    }
+    this.#isChecking = false
+  }
+
+  async #areWatchesCurrent(): Promise<boolean> {
+    const { lifecycle, clock } = this.#options
+    const sinceMs = clock.monotonic()
+    while (!lifecycle.conduct.isBehind && lifecycle.conduct.verifiedMs < sinceMs) {
+      if (lifecycle.conduct.name === 'Stopping') break
+      lifecycle.send('verify watches')
+      await sleep(clock, DURATIONS.catchUp)
+    }
+    return !lifecycle.conduct.isBehind
+  }
+
+  /** No event tells of a change in the API server, such as a removed record. So it asks for one address at a time. */
+  async #sample(): Promise<void> {
+    const { lifecycle, membership, clock } = this.#options
+    const isIsolated = () => lifecycle.conduct.name === 'Isolated(API)'
+    if (this.#isSampling || !this.#hasSeenRecord) return
+    this.#isSampling = true
+    while (isIsolated()) {
+      await sleep(clock, DURATIONS.betweenSampleRounds)
+      for (const one of this.#candidacies.values()) {
+        if (!isIsolated() || one.isTaken) continue
+        if (await this.#takeUnanswered([one])) void this.#checkAfterChanges()
+        await sleep(clock, DURATIONS.samplePerSpeaker * (membership.members()?.size ?? 1))
+      }
+    }
+    this.#isSampling = false
+  }
+
+  /** Returns whether it took any. */
+  async #takeUnanswered(candidacies: readonly Candidacy[]): Promise<boolean> {
+    const { lifecycle, clock, log } = this.#options
+    const mayTake = (one: Candidacy) =>
+      lifecycle.conduct.mayTakeUnanswered && !one.isTaken && this.#candidacies.get(one.service) === one
+    let silent = candidacies.filter(mayTake)
+    for (let count = 0; count < SCANS && silent.length > 0; count++) {
+      if (count > 0) await sleep(clock, DURATIONS.betweenQueries)
+      silent = (await this.#scan(silent)).filter(mayTake)
+    }
+    for (const one of silent) {
+      one.isTaken = true
+      const msg = 'no node answers for the service IP, and the record of its owner may be outdated: announcing it'
+      log.warn({ event: 'apiServerLost', service: one.service, ip: formatAddress(one.address), msg })
+    }
+    if (silent.length > 0) this.#listener()
+    return silent.length > 0
+  }
+
+  /** Returns those without an answer. Silence means something only on a working link in the subnet of the address. */
+  async #scan(candidacies: readonly Candidacy[]): Promise<Candidacy[]> {
+    const { interfaces, scans } = this.#options
+    const working = interfaces.current().filter(link => link.carrier && !link.isSilent)
+    const links = candidacies.map(({ address, interfaces: names }) =>
+      working.find(link => (names === 'all' || names.has(link.name)) && isInSubnet(address, link)),
+    )
+    const results = [...new Set(links)].map(link => {
+      const addresses = candidacies.filter((_, i) => links[i] === link).map(({ address }) => address)
+      return link === undefined ? [] : scans.findUnanswered(addresses, link.index)
+    })
+    const unanswered = new Set((await Promise.all(results)).flat().map(formatAddress))
+    return candidacies.filter(({ address }) => unanswered.has(formatAddress(address)))
+  }
+
+  #giveBack(): void {
+    const taken = [...this.#candidacies.values()].filter(({ isTaken }) => isTaken)
+    for (const one of taken) one.isTaken = false
+    if (taken.length > 0) this.#listener()
   }
 }

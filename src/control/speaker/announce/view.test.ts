@@ -110,7 +110,7 @@ test('the view has the state of other speakers, and the flags', async () => {
     minority: { seen: 1, expected: 3 },
     interfaces: { 'node-a': ['eth0'], 'node-c': [] },
     reports: {},
-    state: 'Active',
+    state: 'Isolated(peers)',
   })
 })
 

@@ -8,7 +8,7 @@ import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeMembership } from '../../../testing/fake-speaker.ts'
+import { FakeMembership, startLifecycle } from '../../../testing/fake-speaker.ts'
 import { NEW_ENDPOINT_MS } from '../announce/recent-changes.ts'
 import { CHECK_INTERVAL_MS, ForwardingCheck, GRACE_MS } from './index.ts'
 
@@ -47,6 +47,7 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     },
     passingProblem: async () => (passing.has(NO_RULES) ? 'the rules are missing' : undefined),
     membership,
+    lifecycle: startLifecycle({ membership, clock }),
     sessions: { downPeers: () => downPeers, mayShareRoutes: false, onSharingChange: () => () => {} },
     services: kube.informer(services),
     nodes: kube.informer(nodes),

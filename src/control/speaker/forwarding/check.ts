@@ -4,17 +4,9 @@ import { type NodeReport, nodesNotForwarding, passesCheck, peerTag } from '../..
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type {
-  Clock,
-  Connectivity,
-  HealthPublisher,
-  Informer,
-  NodeReports,
-  StreamTarget,
-  Task,
-  Timer,
-} from '../../../ports/index.ts'
+import type { Clock, HealthPublisher, Informer, NodeReports, StreamTarget, Task, Timer } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import { type HttpGet, isRefused } from './http-get.ts'
 import { firstSyncProblem, healthProblem, NOT_SYNCED, primaryAddress } from './kube-proxy.ts'
 import { PortHistory } from './portless.ts'
@@ -29,7 +21,8 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly get: HttpGet
   /** Why the node would reset the connections of other nodes, where they are to be kept. */
   readonly passingProblem?: () => Promise<string | undefined>
-  readonly membership: Connectivity & HealthPublisher & NodeReports
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
+  readonly membership: HealthPublisher & NodeReports
   /** A node that fails the check leaves its routes only to nodes that have a session. */
   readonly sessions: {
     downPeers(): readonly string[]
@@ -56,7 +49,7 @@ export class ForwardingCheck implements Task {
   #verdict: Verdict
   /** Since when the health port passes and the metrics cannot be read. */
   #unreadableSinceMs: number | undefined
-  #wasCutOff = false
+  #wasIsolated = false
   #firstCheck: Promise<void> = Promise.resolve()
   /** Undefined while a check runs. */
   #timer: Timer | undefined
@@ -77,13 +70,17 @@ export class ForwardingCheck implements Task {
   }
 
   start(): void {
-    const { target, services, membership, sessions } = this.#options
+    const { target, services, membership, lifecycle, sessions } = this.#options
     this.#publish()
-    const unsubscribe = membership.subscribe(() => {
+    const changed = () => {
       this.#pollSessions()
       if (target !== undefined) this.#membershipChanged(target)
-    })
-    this.#subscriptions = [unsubscribe, sessions.onSharingChange(() => this.#pollSessions())]
+    }
+    this.#subscriptions = [
+      membership.subscribe(changed),
+      lifecycle.subscribe(['isolation'], changed),
+      sessions.onSharingChange(() => this.#pollSessions()),
+    ]
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
 
@@ -124,7 +121,7 @@ export class ForwardingCheck implements Task {
    * elsewhere.
    */
   #membershipChanged(target: StreamTarget): void {
-    this.#wasCutOff ||= this.#isCutOff()
+    this.#wasIsolated ||= this.#isIsolated()
     if (this.#timer === undefined || !this.#isUrgent()) return
     this.#timer.cancel()
     void this.#check(target)
@@ -133,7 +130,7 @@ export class ForwardingCheck implements Task {
   async #check(target: StreamTarget): Promise<void> {
     const { get, clock } = this.#options
     this.#timer = undefined
-    const isCutOff = this.#isCutOff()
+    const isIsolated = this.#isIsolated()
     const startMs = clock.monotonic()
     const health = await get(target, '/healthz')
     const unhealthy = await healthProblem(async () => health, target)
@@ -142,7 +139,7 @@ export class ForwardingCheck implements Task {
     const problem = ofKubeProxy ?? (await this.#options.passingProblem?.())
     if (this.#isStopped) return
     this.#judge(problem, isRefused(health), ofKubeProxy === undefined)
-    if (problem === undefined) this.#wasCutOff = isCutOff || this.#isCutOff()
+    if (problem === undefined) this.#wasIsolated = isIsolated || this.#isIsolated()
     // Metrics that are slow to collect are not requested without a pause.
     const pauseMs = Math.max(SHORT_INTERVAL_MS, clock.monotonic() - startMs)
     this.#timer = clock.after(
@@ -159,8 +156,8 @@ export class ForwardingCheck implements Task {
       isClosed,
       others,
       isAnotherConfirmed: others.some(({ forwarding }) => forwarding === 'confirmed'),
-      isCutOff: this.#isCutOff(),
-      wasCutOff: this.#wasCutOff,
+      isIsolated: this.#isIsolated(),
+      wasIsolated: this.#wasIsolated,
       nowMs: clock.monotonic(),
     }
     this.#port.observe(observation)
@@ -190,14 +187,14 @@ export class ForwardingCheck implements Task {
     return nowMs - (this.#unreadableSinceMs ?? nowMs) >= GRACE_MS ? undefined : problem
   }
 
-  #isCutOff(): boolean {
-    return this.#options.membership.peers().reach === 'none'
+  #isIsolated(): boolean {
+    return this.#options.lifecycle.conduct.isolation.fromPeers
   }
 
   #isUrgent(): boolean {
     if (this.#port.isPortless) return false
     const { forwarding } = this.#verdict
-    if (forwarding === 'confirmed') return this.#wasCutOff
+    if (forwarding === 'confirmed') return this.#wasIsolated
     // The first node that passes takes the addresses of all that report a failure, so that report must be current.
     return forwarding !== 'unknown' || this.#otherReports().some(passesCheck)
   }

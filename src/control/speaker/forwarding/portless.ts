@@ -9,7 +9,7 @@ export interface PortObservation {
   readonly passes: boolean
   /** The connection was refused. A timeout says nothing: this process may have been stalled. */
   readonly isClosed: boolean
-  readonly isCutOff: boolean
+  readonly isIsolated: boolean
   readonly others: readonly NodeReport[]
   readonly nowMs: number
 }
@@ -26,7 +26,7 @@ export class PortHistory {
     return this.#isPortless
   }
 
-  observe({ passes, isClosed, isCutOff, others, nowMs }: PortObservation): void {
+  observe({ passes, isClosed, isIsolated, others, nowMs }: PortObservation): void {
     const hasServedLong = nowMs - (this.#closedSinceMs ?? nowMs) >= (this.#wasOpenAnywhere ? REPLACED_MS : GRACE_MS)
     // A new speaker has no history. Without this rule, a rollout would empty all nodes without the port.
     const isLikeOthers = !this.#wasOpenHere && others.some(({ portless }) => portless)
@@ -34,6 +34,6 @@ export class PortHistory {
     const isOpenAnywhere = passes || others.some(passesCheck)
     this.#wasOpenHere ||= passes
     this.#wasOpenAnywhere ||= isOpenAnywhere
-    this.#closedSinceMs = isOpenAnywhere || isCutOff ? undefined : (this.#closedSinceMs ?? nowMs)
+    this.#closedSinceMs = isOpenAnywhere || isIsolated ? undefined : (this.#closedSinceMs ?? nowMs)
   }
 }

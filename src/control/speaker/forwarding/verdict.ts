@@ -18,17 +18,17 @@ export interface Observation {
   readonly passes: boolean
   readonly isAnotherConfirmed: boolean
   /** This node was cut off from the others, and no check has passed since its return. */
-  readonly wasCutOff: boolean
+  readonly wasIsolated: boolean
   readonly nowMs: number
 }
 
 export const AT_START: Verdict = { forwarding: 'failed' }
 export const UNCHECKED: Verdict = { forwarding: 'unknown' }
 
-export function nextVerdict(before: Verdict, { passes, isAnotherConfirmed, wasCutOff, nowMs }: Observation): Verdict {
+export function nextVerdict(before: Verdict, { passes, isAnotherConfirmed, wasIsolated, nowMs }: Observation): Verdict {
   if (passes) return { forwarding: 'confirmed' }
   // Others have the addresses already, so nothing is lost by waiting for a check that passes.
-  if (before.forwarding === 'failed' || wasCutOff) return { forwarding: 'failed' }
+  if (before.forwarding === 'failed' || wasIsolated) return { forwarding: 'failed' }
   const failingSinceMs = before.failingSinceMs ?? nowMs
   // Otherwise, with kube-proxy down on all nodes, the first node whose time is over would give its addresses up.
   const aloneFailingSinceMs = isAnotherConfirmed ? (before.aloneFailingSinceMs ?? nowMs) : undefined

@@ -3,14 +3,21 @@ import type { Reason } from '../../../core/reason.ts'
 import type { Standing } from '../../../ports/index.ts'
 import type { SpeakerStateName } from '../../../speaker-api/index.ts'
 import { DURATIONS } from './durations.ts'
+import { type Isolation, isolationOf, stalenessOf } from './isolation.ts'
 import type { Facts, State } from './state.ts'
 import { isRejoining } from './step.ts'
 
-export interface Conduct {
+export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'reclaims'> {
   readonly name: SpeakerStateName
+  readonly isolation: Isolation
   /** It announces nothing yet, because others are starting too. */
   readonly waitsForOthers: boolean
-  readonly isColdStart: boolean
+  /** Interim owners may still be releasing its addresses. */
+  readonly awaitsRelease: boolean
+  /** Its watches have not caught up. */
+  readonly isBehind: boolean
+  /** Its records of owners may be outdated, and nothing else keeps it from answering. */
+  readonly mayTakeUnanswered: boolean
   /** Interfaces on which nothing is announced for now. */
   readonly pausedLinks: readonly string[]
   /** Which BGP routes are held back. */
@@ -23,35 +30,41 @@ export interface Conduct {
 export const STARTING: Conduct = {
   name: 'Starting',
   waitsForOthers: false,
+  isolation: { fromPeers: false, fromMajority: undefined, fromApi: false, fromAddress: false },
   isColdStart: false,
+  verifiedMs: -Infinity,
+  reclaims: true,
+  awaitsRelease: false,
+  isBehind: false,
+  mayTakeUnanswered: false,
   pausedLinks: [],
   heldRoutes: 'none',
   staleness: undefined,
   standing: { held: false, stable: false, isolated: false, returning: false },
 }
 
-const API_SERVER_LOST: Reason = {
-  code: 'apiServerLost',
-  message: 'this speaker cannot reach the API server and may have missed a change',
-}
-const ADDRESS_LOST: Reason = {
-  code: 'memberlistAddressLost',
-  message: 'this speaker has lost its memberlist address and cannot reach the others',
-}
-
 export function conductOf(state: State, facts: Facts): Conduct {
   const { phase, holdDown } = state
-  const staleness = stalenessOf(state, facts)
+  const isolation = isolationOf(state, facts)
+  const staleness = stalenessOf(isolation)
+  const name = nameOf(state, isolation)
+  const isBehind = state.api.at !== 'current'
   return {
-    name: nameOf(state, facts),
+    name,
+    isolation,
     waitsForOthers: phase.at === 'cold start',
     isColdStart: state.isColdStart,
+    verifiedMs: state.verifiedMs,
+    reclaims: state.reclaims,
+    awaitsRelease: state.releaseUntilMs !== undefined,
+    isBehind,
+    mayTakeUnanswered: isBehind && (name === 'Active' || name === 'Isolated(API)'),
     pausedLinks: [...state.paused.keys()],
     heldRoutes: heldRoutesOf(state, facts),
     staleness,
     standing: {
       // A node that still hears one in a minority would otherwise elect it. Older releases know no other word for this.
-      held: holdDown.at === 'held' || (facts.joined && facts.isMinority),
+      held: holdDown.at === 'held' || isolation.fromMajority !== undefined,
       stable: holdDown.at === 'stable',
       isolated: staleness !== undefined,
       returning: state.returningUntilMs !== undefined,
@@ -59,18 +72,13 @@ export function conductOf(state: State, facts: Facts): Conduct {
   }
 }
 
-function stalenessOf({ api }: State, { hasLostAddress }: Facts): Reason | undefined {
-  if (hasLostAddress) return ADDRESS_LOST
-  return api.at === 'lost' ? API_SERVER_LOST : undefined
-}
-
-function nameOf(state: State, facts: Facts): SpeakerStateName {
+function nameOf(state: State, isolation: Isolation): SpeakerStateName {
   if (state.phase.at === 'stopping') return 'Stopping'
   if (state.phase.at !== 'running') return 'Starting'
-  if (facts.hasLostAddress) return 'Isolated(address)'
+  if (isolation.fromAddress) return 'Isolated(address)'
   if (isRejoining(state)) return 'Rejoining'
-  if (state.contact.at === 'none' || facts.isMinority) return 'Isolated(peers)'
-  if (state.api.at === 'lost') return 'Isolated(API)'
+  if (isolation.fromPeers || isolation.fromMajority) return 'Isolated(peers)'
+  if (isolation.fromApi) return 'Isolated(API)'
   return state.holdDown.at === 'held' ? 'Held' : 'Active'
 }
 

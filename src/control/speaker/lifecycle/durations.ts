@@ -8,8 +8,23 @@ export const DURATIONS = {
   search: SEARCH_MS,
   /** Watches that are behind for this long have lost the API server. On a busy node they need seconds to open. */
   apiLost: 5000,
-  /** The same for a link that is back, which has to know before its search ends. */
-  apiLostAfterReturn: 1000,
+  /** Reopened watches mostly catch up in this time. It is the limit while an address may be without an owner. */
+  catchUp: 1000,
+  /** A dead watch looks like a quiet one for up to 45 s. A suspicion reopens the watches at most this often. */
+  verifyWatches: 5000,
+  /** In an ordinary takeover, both the former owner and the new one have acted within this time. */
+  takeover: 300,
+  /** Another node may take over from a failed owner within this time. */
+  newOwner: 1000,
+  /** A speaker that has yielded an address answers again this soon after the other one gives it up. */
+  queryAgain: 500,
+  /** Each query is a broadcast, and switches limit ARP frames. */
+  betweenQueries: 200,
+  /** The API server may be down for all speakers. Together they then ask for ten addresses a second at most. */
+  samplePerSpeaker: 100,
+  betweenSampleRounds: 3000,
+  /** A new speaker asks the interim owners to release its addresses. The responder waits half as long for that. */
+  reclaim: 2000,
   /** Routes with policy Local wait for the watches. The API server may be down, and this the only endpoint. */
   localRoutes: 5000,
   /** The ports of a switch, and the BGP sessions over them, come back within this time of each other. */

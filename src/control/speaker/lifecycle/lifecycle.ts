@@ -4,6 +4,7 @@ import { Listeners } from '../../../core/listeners.ts'
 import type {
   Clock,
   Connectivity,
+  ElectionInputs,
   Interfaces,
   Joining,
   Logger,
@@ -22,6 +23,7 @@ import { nextStepMs, step } from './step.ts'
 export interface LifecycleOptions {
   readonly node: string
   readonly membership: Connectivity &
+    Pick<ElectionInputs, 'minority'> &
     Joining &
     NodeReports &
     Reannouncement &
@@ -130,17 +132,17 @@ export class Lifecycle implements Task {
       holdDownMs = 0,
       clock,
     } = this.#options
-    const peers = membership.peers()
     const reports = membership.reports()
     this.#hasSeenKubeProxy ||= [...reports.values()].some(passesCheck)
     return {
-      ...peers,
+      ...membership.peers(),
+      minority: membership.minority?.(),
       nowMs: clock.monotonic(),
       joined: membership.joined,
       links: interfaces.current(),
       hasLostAddress: hasLostAddress?.() ?? false,
       areWatchesBehind: watches.isBehind(),
-      hasLostRouters: peers.reach !== 'most' && (hasLostRouters?.() ?? false),
+      hasLostRouters: hasLostRouters?.() ?? false,
       failsCheck: this.#hasSeenKubeProxy && reports.get(node)?.forwarding === 'failed',
       holdDownMs,
     }
@@ -154,7 +156,6 @@ export class Lifecycle implements Task {
         event: 'stateChanged',
         from: before.name,
         to: name,
-
         msg: `the speaker is ${name}`,
       })
   }

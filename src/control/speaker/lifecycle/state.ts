@@ -1,3 +1,4 @@
+import type { Minority } from '../../../core/announcement/index.ts'
 import type { NetworkInterface, PeerFacts, Reannouncers } from '../../../ports/index.ts'
 
 /** What is observed now. All times here are monotonic milliseconds. */
@@ -5,11 +6,13 @@ export interface Facts extends PeerFacts {
   readonly nowMs: number
   /** The first join has ended. */
   readonly joined: boolean
+  /** By the count of `--require-majority`; undefined for a majority. */
+  readonly minority: Minority | undefined
   readonly links: readonly Pick<NetworkInterface, 'name' | 'carrier' | 'isSilent'>[]
   /** The node lacks the address at which the other speakers know it. */
   readonly hasLostAddress: boolean
   readonly areWatchesBehind: boolean
-  /** The node has BGP peers but no session, and misses half of the speakers too, so the fault may be its own. */
+  /** The node has BGP peers but no session. */
   readonly hasLostRouters: boolean
   /** It fails the health check, in a cluster that has kube-proxy. */
   readonly failsCheck: boolean
@@ -26,6 +29,12 @@ export type Input =
   | 'decided'
   /** Another node may have announced addresses of this one, or the reverse. */
   | `reannounce ${Reannouncers}`
+  /** An address has two owners or may have none, so one of the speakers may have missed a change. */
+  | 'verify watches'
+  /** It asks an interim owner to release an address. */
+  | 'reclaim'
+  /** It has decided on all Services without being held, so it has taken back all that is its own. */
+  | 'reclaimed all'
   | 'stop'
 
 export type Effect = 'activate' | 'reopen watches' | 'ask others to announce' | 'announce again'
@@ -72,6 +81,12 @@ export interface State {
   /** Until when it tells the others that its link is back, unless its watches catch up before. */
   readonly returningUntilMs?: number
   readonly api: Api
+  /** When a suspicion last reopened the watches. */
+  readonly verifiedMs: number
+  /** Addresses that it gets are those that interim owners have answered for. */
+  readonly reclaims: boolean
+  /** Until when it waits for their release. */
+  readonly releaseUntilMs?: number
   readonly routers: Routers
   readonly holdDown: HoldDown
   readonly reannouncement?: { readonly dueMs: number; readonly latestMs: number; readonly isForAll: boolean }
@@ -83,6 +98,8 @@ export const INITIAL: State = {
   contact: { at: 'connected' },
   paused: new Map(),
   api: { at: 'current' },
+  verifiedMs: -Infinity,
+  reclaims: true,
   routers: { at: 'connected' },
   holdDown: { at: 'off', sinceMs: -Infinity, untilMs: -Infinity, factor: 1, interfaces: new Map() },
 }

@@ -12,6 +12,7 @@ const HEALTHY: Facts = {
   isAnotherActive: true,
   nowMs: 0,
   joined: true,
+  minority: undefined,
   links: [],
   hasLostAddress: false,
   areWatchesBehind: false,
@@ -25,6 +26,7 @@ function parseFact(word: string): Partial<Facts> {
   if (name === 'link')
     return { links: [{ name: 'eth0', carrier: value !== 'down', isSilent: value === 'silent' || undefined }] }
   if (name === 'usable') return { usableInterfaces: value === '' ? [] : [value] }
+  if (name === 'minority') return { minority: value === 'true' ? { seen: 2, expected: 5 } : undefined }
   assert.ok(name in HEALTHY, `no fact is named ${name}`)
   return { [name]: name === 'reach' ? value : JSON.parse(value) }
 }
@@ -41,8 +43,8 @@ class Replay {
     const nowMs = Number(time)
     while (nextStepMs(this.#state, this.#facts) <= nowMs) this.#step({ nowMs: nextStepMs(this.#state, this.#facts) })
     const changes = words.filter(word => word.includes('=')).map(parseFact)
-    if (words.length > 0)
-      this.#step(Object.assign({ nowMs }, ...changes), words.find(word => !word.includes('=')) as Input)
+    const input = words.filter(word => !word.includes('=')).join(' ') || 'look'
+    if (words.length > 0) this.#step(Object.assign({ nowMs }, ...changes), input as Input)
     return `${command} -> ${this.#describe()}`
   }
 
@@ -55,11 +57,14 @@ class Replay {
   }
 
   #describe(): string {
-    const { name, waitsForOthers, pausedLinks, heldRoutes, standing } = conductOf(this.#state, this.#facts)
+    const conduct = conductOf(this.#state, this.#facts)
+    const { name, waitsForOthers, pausedLinks, heldRoutes, standing } = conduct
     const flags = {
       waits: waitsForOthers,
       paused: pausedLinks.length > 0,
       [`holds ${heldRoutes} routes`]: heldRoutes !== 'none',
+      'awaits release': conduct.awaitsRelease,
+      'has its addresses': !conduct.reclaims,
       ...standing,
     }
     const set = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? flag : []))

@@ -1,6 +1,7 @@
 /** The lifecycle of a speaker as a function: state, facts and input in, state and effects out. */
 import { DURATIONS } from './durations.ts'
 import { nextHoldDown } from './hold-down.ts'
+import { isolatesLink, isolatesRouters } from './isolation.ts'
 import type { Api, Contact, Effect, Facts, Input, Routers, State } from './state.ts'
 
 export function step(before: State, observed: Facts, input: Input): [State, Effect[]] {
@@ -9,8 +10,9 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   if (!observed.joined) return [before, []]
   // After a network fault the old connection looks healthy, and may lack changes for many seconds.
   const hasLinkBack = observed.links.some(link => isBack(link, before))
-  const hasRoutersBack = before.routers.at === 'lost' && !observed.hasLostRouters
-  const reopens = hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
+  const hasRoutersBack = before.routers.at === 'lost' && !isolatesRouters(observed)
+  const verifies = input === 'verify watches' && observed.nowMs - before.verifiedMs >= DURATIONS.verifyWatches
+  const reopens = verifies || hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
   const [start, startEffects] = nextStart(before, facts, input)
   const [reannouncement, announceEffects] = nextReannouncement(before, facts, input)
@@ -20,6 +22,9 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
     paused: nextPaused(before, facts),
     returningUntilMs: hasLinkBack ? facts.nowMs + DURATIONS.returning : stillReturning(before, facts),
     api: nextApi(before, facts),
+    verifiedMs: verifies ? facts.nowMs : before.verifiedMs,
+    reclaims: before.reclaims && input !== 'reclaimed all',
+    releaseUntilMs: nextRelease(before, facts, input),
     routers: nextRouters(before, facts),
     holdDown: nextHoldDown(before.holdDown, facts),
     reannouncement,
@@ -33,7 +38,7 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
 export function nextStepMs(state: State, { nowMs, hasLostAddress }: Facts): number {
   const { phase, contact, api, routers, holdDown, reannouncement } = state
   if (phase.at === 'stopping') return Infinity
-  const times = [holdDown.untilMs, ...state.paused.values()]
+  const times = [holdDown.untilMs, state.releaseUntilMs ?? Infinity, ...state.paused.values()]
   if (phase.at === 'cold start') times.push(phase.untilMs ?? Infinity)
   if (reannouncement !== undefined) times.push(reannouncement.dueMs)
   if (isRejoining(state)) times.push(nowMs + DURATIONS.pollWhileRejoining)
@@ -74,6 +79,15 @@ function nextStart(
   ]
 }
 
+function nextRelease(
+  { releaseUntilMs: untilMs = -Infinity }: State,
+  { nowMs }: Facts,
+  input: Input,
+): number | undefined {
+  if (nowMs < untilMs) return untilMs
+  return input === 'reclaim' ? nowMs + DURATIONS.reclaim : undefined
+}
+
 function stillReturning({ returningUntilMs: untilMs = -Infinity }: State, facts: Facts): number | undefined {
   return facts.areWatchesBehind && facts.nowMs < untilMs ? untilMs : undefined
 }
@@ -112,8 +126,8 @@ function nextPaused(before: State, facts: Facts): State['paused'] {
   const paused = new Map<string, number>()
   for (const link of facts.links) {
     const untilMs = before.paused.get(link.name)
-    if (!link.carrier && (facts.reach !== 'most' || facts.mayBeCutOff)) paused.set(link.name, Infinity)
-    else if (untilMs === undefined || (isUpToDate(facts) && !facts.mayBeCutOff)) continue
+    if (isolatesLink(facts, link)) paused.set(link.name, Infinity)
+    else if (untilMs === undefined || (isUpToDate(facts) && !facts.hasUnconfirmedLoss)) continue
     else if (hasFoundOthers(before, facts) || isBack(link, before))
       paused.set(link.name, facts.nowMs + DURATIONS.search)
     else if (facts.nowMs < untilMs) paused.set(link.name, untilMs)
@@ -124,12 +138,12 @@ function nextPaused(before: State, facts: Facts): State['paused'] {
 function nextApi({ api, returningUntilMs }: State, { areWatchesBehind, nowMs }: Facts): Api {
   if (!areWatchesBehind) return { at: 'current' }
   if (api.at === 'current') return { at: 'behind', sinceMs: nowMs }
-  const limitMs = returningUntilMs !== undefined ? DURATIONS.apiLostAfterReturn : DURATIONS.apiLost
+  const limitMs = returningUntilMs !== undefined ? DURATIONS.catchUp : DURATIONS.apiLost
   return api.at === 'behind' && nowMs - api.sinceMs >= limitMs ? { at: 'lost' } : api
 }
 
 function nextRouters({ routers }: State, facts: Facts): Routers {
-  if (facts.hasLostRouters) return { at: 'lost' }
+  if (isolatesRouters(facts)) return { at: 'lost' }
   if (routers.at === 'lost') return { at: 'back', sinceMs: facts.nowMs, hasCaughtUp: false }
   if (routers.at !== 'back' || facts.nowMs - routers.sinceMs >= DURATIONS.localRoutes) return { at: 'connected' }
   return { ...routers, hasCaughtUp: routers.hasCaughtUp || hasCaughtUp(facts) }

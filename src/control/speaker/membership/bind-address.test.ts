@@ -82,9 +82,9 @@ test('the speaker restarts once, when the old address is gone and both the Pod a
 test('a speaker with a fixed address does not restart, because it could not bind it', () => {
   const { watch, state, setLink } = open({ ofPod: NEW })
   setLink([NEW])
-  assert.deepEqual([watch.isLost, state.restarts], [true, 0])
+  assert.deepEqual([watch.isViewFrozen, state.restarts], [true, 0])
 })
 
 test('an address that no interface ever had is not lost', () => {
-  assert.equal(open({ onLink: NEW }).watch.isLost, false)
+  assert.equal(open({ onLink: NEW }).watch.isViewFrozen, false)
 })

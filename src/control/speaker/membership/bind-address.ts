@@ -47,7 +47,7 @@ export class BindAddressWatch implements Task {
   #interface: string | undefined
   /** From the moment when the address or its carrier went. */
   #lastObserved: Observations | undefined
-  #isLost = false
+  #isViewFrozen = false
   /** An address that does not come from the Pod's status would be the same after a restart. */
   #isFromPod = false
 
@@ -56,13 +56,13 @@ export class BindAddressWatch implements Task {
     this.#recovery = new Alarm(options.clock, () => this.#recover())
   }
 
-  get isLost(): boolean {
-    return this.#isLost
+  get isViewFrozen(): boolean {
+    return this.#isViewFrozen
   }
 
-  /** Unlike `isLost`, this ends as soon as the address is back: the others then give up what they took over. */
+  /** This ends as soon as the address is back: the others then give up what they took over. */
   get isMissing(): boolean {
-    return this.#isLost && !this.#recovery.armed
+    return this.#isViewFrozen && !this.#recovery.armed
   }
 
   start(): void {
@@ -80,7 +80,7 @@ export class BindAddressWatch implements Task {
   }
 
   ready(): true | string {
-    return !this.#isLost || `the node has lost the memberlist address ${formatAddress(this.#options.address)}`
+    return !this.#isViewFrozen || `the node has lost the memberlist address ${formatAddress(this.#options.address)}`
   }
 
   #followInterfaces(): void {
@@ -92,7 +92,7 @@ export class BindAddressWatch implements Task {
     // Network managers remove addresses with the carrier. On a direct cable that means that the other node is dead.
     const lacksCarrier = interfaces.current().some(({ name, carrier }) => name === this.#interface && !carrier)
     if (holder === undefined && !lacksCarrier) this.#lose()
-    else if (this.#isLost && !this.#recovery.armed) {
+    else if (this.#isViewFrozen && !this.#recovery.armed) {
       this.#recovery.set(clock.monotonic() + SEARCH_MS)
       watches.reconnect() // their next attempt may be many seconds away
     }
@@ -102,8 +102,8 @@ export class BindAddressWatch implements Task {
   #lose(): void {
     const { membership, watches, log, recorder, pod } = this.#options
     this.#recovery.set(undefined)
-    if (this.#isLost) return
-    this.#isLost = true
+    if (this.#isViewFrozen) return
+    this.#isViewFrozen = true
     membership.pin(this.#lastObserved)
     watches.reconnect() // their connection may have had the same source address
     const msg = `${this.ready()}: this speaker takes no address over, and leaves its own to others that answer`
@@ -113,7 +113,7 @@ export class BindAddressWatch implements Task {
 
   #recover(): void {
     const { membership, log, recorder, pod } = this.#options
-    this.#isLost = false
+    this.#isViewFrozen = false
     membership.pin(undefined)
     const msg = 'following the other speakers again'
     log.info({ event: 'memberlistAddressRestored', msg })

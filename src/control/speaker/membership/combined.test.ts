@@ -8,7 +8,7 @@ const speaker = { suspect: false, joining: false, heartbeats: true }
 const direct = (state: DirectEvidence['state'], silentMs: number, ...confirmedBy: string[]): DirectEvidence => ({
   state,
   joining: false,
-  cannotHearOthers: false,
+  doesNotHear: [],
   interfaces: undefined,
   heardMs: NOW - silentMs,
   confirmedBy,

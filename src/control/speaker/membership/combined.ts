@@ -90,10 +90,7 @@ export class CombinedMembership implements Membership, Task {
       memberlist.heartbeatsChanged()
       this.#view.outdate()
     })
-    memberlist.hasHeartbeat = node => {
-      const evidence = heartbeats?.evidence().get(node)
-      return evidence?.state === 'alive' && !evidence.cannotHearOthers
-    }
+    memberlist.evidenceOf = node => heartbeats?.evidence().get(node)
     this.#unfollow = majority?.subscribe(() => this.#view.outdate()) ?? (() => {})
     void memberlist.whenJoined().then(() => this.#view.outdate())
     await memberlist.start()

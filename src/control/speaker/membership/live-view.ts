@@ -80,10 +80,10 @@ export class LiveView {
     this.#known = known
     this.#view = viewOf(known, before)
     for (const event of changesOf(before, this.#view, known.self)) this.#changes.set(event.node, event)
-    const { reach, isAnotherStable, mayBeCutOff } = this.#view.peers
+    const { reach, isAnotherStable, hasUnconfirmedLoss } = this.#view.peers
     if (reach !== before.peers.reach || isAnotherStable !== before.peers.isAnotherStable) this.noteOwnChange()
     // Any event makes the lifecycle look, and one of this node makes the speaker decide on all Services again.
-    if (mayBeCutOff !== before.peers.mayBeCutOff && this.#changes.size === 0) this.noteOwnChange()
+    if (hasUnconfirmedLoss !== before.peers.hasUnconfirmedLoss && this.#changes.size === 0) this.noteOwnChange()
     this.#options.replaced(before, this.#view)
     return known
   }

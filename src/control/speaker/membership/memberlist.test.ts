@@ -190,7 +190,7 @@ test('a reader that saw a state between two notifications is notified when it ha
   const direct = new FakeHeartbeats()
   const [, , , d] = await net.four({ direct })
   const setB = (state: 'alive' | 'dead', ...confirmedBy: string[]) => {
-    const fields = { joining: false, cannotHearOthers: false, heardMs: net.clock.monotonic(), interfaces: undefined }
+    const fields = { joining: false, doesNotHear: [], heardMs: net.clock.monotonic(), interfaces: undefined }
     direct.setEvidence('b', { ...fields, state, confirmedBy })
   }
   setB('alive')
@@ -214,7 +214,7 @@ test('reading the members notifies neither listeners nor other speakers', async 
   const setOthers = (state: 'alive' | 'left') => {
     const fields = {
       joining: false,
-      cannotHearOthers: false,
+      doesNotHear: [],
       heardMs: net.clock.monotonic(),
       interfaces: undefined,
       confirmedBy: [],
@@ -238,7 +238,7 @@ test('a node whose heartbeats arrive but that is no member is joined at once, an
   const direct = new FakeHeartbeats()
   const [, , , d] = await net.four({ direct })
   const looks = () => net.log.lines.filter(({ fields }) => fields.msg === 'triggering discovery').length
-  const fields = { joining: false, cannotHearOthers: false, heardMs: 0, interfaces: undefined, confirmedBy: [] }
+  const fields = { joining: false, doesNotHear: [], heardMs: 0, interfaces: undefined, confirmedBy: [] }
   direct.setEvidence('z', { ...fields, state: 'dead' })
   await net.clock.advanceAsync(1000, 10)
   assert.equal(looks(), 0)

@@ -4,6 +4,7 @@ import { memoized } from '../../../core/memoized.ts'
 import {
   type Clock,
   type DatagramSocket,
+  type DirectEvidence,
   type Logger,
   type MemberEvent,
   type Metrics,
@@ -21,6 +22,7 @@ import {
   Memberlist,
   type MemberlistConfig,
 } from '../../../protocols/memberlist/index.ts'
+import { canRelay, hasHeartbeat } from './direct-paths.ts'
 import { followSpeakers, type Peers } from './discovery.ts'
 import { Joiner } from './joiner.ts'
 import { limited } from './limited.ts'
@@ -81,7 +83,7 @@ export class MemberlistMembership implements Task {
   #resolveJoined = () => {}
   #joined = false
   #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
-  #hasHeartbeat: (node: string) => boolean = () => false
+  #evidenceOf: (node: string) => DirectEvidence | undefined = () => undefined
   #watcher = () => {}
   #list: Memberlist | undefined
   #close: () => Promise<unknown> = async () => {}
@@ -128,7 +130,8 @@ export class MemberlistMembership implements Task {
       // Upstream's speakers have no meta, and only one key.
       acceptsFirstKey: (meta: Uint8Array) => meta.length > 0,
       acceptsName: (text: string) => NODE_NAME.test(text),
-      hasHeartbeat: (name: string) => this.#hasHeartbeat(name),
+      hasHeartbeat: (name: string) => hasHeartbeat(this.#evidenceOf(name)),
+      canRelay: (helper: string, target: string) => canRelay(helper, target, this.#evidenceOf),
     }
     const list = new Memberlist({ ...identity, ...hooks, ...rules, meta: this.#meta }, keyring)
     this.#list = list
@@ -237,12 +240,12 @@ export class MemberlistMembership implements Task {
     return this.#readRecords().speakers
   }
 
-  /** Whether heartbeats arrive from a node. */
-  set hasHeartbeat(hasHeartbeat: (node: string) => boolean) {
-    this.#hasHeartbeat = hasHeartbeat
+  /** What heartbeats say about a node. */
+  set evidenceOf(evidenceOf: (node: string) => DirectEvidence | undefined) {
+    this.#evidenceOf = evidenceOf
   }
 
-  /** Call it when `hasHeartbeat` may return something else. */
+  /** Call it when `evidenceOf` may return something else. */
   heartbeatsChanged(): void {
     this.#list?.heartbeatsChanged()
   }

@@ -7,8 +7,7 @@ import type { MemberStatus } from './member-status.ts'
 export const ALONE: PeerFacts = {
   reach: 'most',
   hasFoundAll: true,
-  mayBeCutOff: false,
-  isMinority: false,
+  hasUnconfirmedLoss: false,
   isPair: false,
   isAnotherActive: false,
   isAnotherStarting: false,
@@ -22,7 +21,6 @@ interface Judged {
   readonly members: ReadonlySet<string>
   /** By heartbeats or by memberlist, whether or not another node confirms it. */
   readonly dead: ReadonlySet<string>
-  readonly isMinority: boolean
   /** More speakers have a Pod than memberlist lists. */
   readonly lacksDiscovered: boolean
   /** A speaker that is gone was a member a short time ago. */
@@ -31,7 +29,7 @@ interface Judged {
 
 export function peerFactsOf(
   { self, own, listed, direct }: HealthSources,
-  { statuses, members, dead, isMinority, lacksDiscovered, hasLostAny }: Judged,
+  { statuses, members, dead, lacksDiscovered, hasLostAny }: Judged,
 ): PeerFacts {
   const missed = new Set([...dead].filter(node => statuses.get(node) !== 'contradicted'))
   const unlisted = [...direct].filter(([node, { joining }]) => !joining && !listed.has(node))
@@ -47,8 +45,7 @@ export function peerFactsOf(
     hasFoundAll:
       ![...statuses.values()].includes('silent') &&
       unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
-    mayBeCutOff: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
-    isMinority,
+    hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
     isPair: reached.length === 1,
     isAnotherActive: members.size > 1,
     isAnotherStarting: [...statuses.values()].includes('joining'),

@@ -7,7 +7,7 @@ import { FakeKube } from '../../../testing/fake-kube.ts'
 import { MembershipSetup, TRUST_MS } from '../../../testing/membership-setup.ts'
 import { Majority } from './index.ts'
 
-const UNLISTED: [DirectEvidence['state'], Partial<DirectEvidence>, isSettled: boolean, isCutOff: boolean][] = [
+const UNLISTED: [DirectEvidence['state'], Partial<DirectEvidence>, hasFoundAll: boolean, missesHalf: boolean][] = [
   ['alive', {}, false, true],
   ['alive', { joining: true }, true, false],
   ['suspect', { confirmedBy: ['c'] }, false, false],
@@ -15,14 +15,14 @@ const UNLISTED: [DirectEvidence['state'], Partial<DirectEvidence>, isSettled: bo
   ['dead', { confirmedBy: ['c'] }, true, true],
   ['left', {}, true, false],
 ]
-for (const [state, evidence, isSettled, isCutOff] of UNLISTED)
-  test(`unlisted and ${state} ${JSON.stringify(evidence)}: settled ${isSettled}, cut off ${isCutOff}`, async () => {
+for (const [state, evidence, hasFoundAll, missesHalf] of UNLISTED)
+  test(`unlisted and ${state} ${JSON.stringify(evidence)}: found all ${hasFoundAll}`, async () => {
     const setup = await new MembershipSetup().start('a')
     setup.hear('x', 'left')
     setup.hear('b', state, evidence)
     assert.deepEqual(
       [setup.membership.peers().hasFoundAll, setup.membership.peers().reach !== 'most'],
-      [isSettled, isCutOff],
+      [hasFoundAll, missesHalf],
     )
   })
 
@@ -48,11 +48,11 @@ test('a silent speaker that memberlist still lists is not accounted for, althoug
   assert.equal(setup.membership.peers().hasFoundAll, true)
 })
 
-test('without heartbeats, a speaker may be cut off until memberlist lists all that have a Pod', async () => {
+test('without heartbeats, a loss is unconfirmed until memberlist lists all that have a Pod', async () => {
   const setup = await new MembershipSetup({}, 2).start('ab')
-  assert.equal(setup.membership.peers().mayBeCutOff, true)
+  assert.equal(setup.membership.peers().hasUnconfirmedLoss, true)
   setup.list('c')
-  assert.equal(setup.membership.peers().mayBeCutOff, false)
+  assert.equal(setup.membership.peers().hasUnconfirmedLoss, false)
 })
 
 test('pinned observations count until they are released', async () => {

@@ -85,7 +85,6 @@ export function viewOf(known: Known, before: View): View {
     nowMs,
     limitMs: absenceMs,
   })
-  const minority = majority?.minority(statuses)
   return {
     listed,
     statuses,
@@ -95,12 +94,11 @@ export function viewOf(known: Known, before: View): View {
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
     pendingReturns: pending,
     expected: expectedOf(known, members, before.expected),
-    minority,
+    minority: majority?.minority(statuses),
     peers: peerFactsOf(known, {
       statuses,
       members,
       dead: ends.dead,
-      isMinority: minority !== undefined,
       lacksDiscovered: (known.discoveredOthers ?? 0) > statuses.size - 1,
       hasLostAny: known.gone.size > 0,
     }),

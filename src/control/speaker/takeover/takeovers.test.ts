@@ -15,7 +15,7 @@ import {
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../testing/fake-speaker.ts'
 import type { VerdictListener } from '../../shared/node-verdict/index.ts'
 import { Layer2Protocol } from '../announce/index.ts'
 import { Takeovers } from './index.ts'
@@ -37,6 +37,7 @@ function speaker(reclaims = false) {
     metrics,
     log,
     reclaims,
+    lifecycle: startLifecycle({ membership: new FakeMembership(NODES), clock }),
     verdicts: { watch },
     macsOf: () => [],
   })

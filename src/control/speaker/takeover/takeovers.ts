@@ -15,8 +15,8 @@ import {
   type PreviousOwner,
 } from '../../../ports/index.ts'
 import type { VerdictSource } from '../../shared/node-verdict/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import { OtherOwners } from './other-owners.ts'
-import { ReturnPeriod } from './return-period.ts'
 import { WatchedNodes } from './watched-nodes.ts'
 
 export interface TakeoverOptions {
@@ -24,6 +24,7 @@ export interface TakeoverOptions {
   readonly clock: Clock
   readonly metrics: Metrics
   readonly log: Logger
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
   readonly verdicts: VerdictSource
   /** Whether a speaker that starts asks the interim owners to release its addresses. */
   readonly reclaims: boolean
@@ -50,7 +51,6 @@ const FRESH_MS = 2000
 export class Takeovers {
   readonly #options: TakeoverOptions
   readonly #counter: Counter
-  readonly #returnPeriod: ReturnPeriod
   readonly #watched: WatchedNodes
   /** By Service: the previous owners whose speaker is absent, the last one first; never empty lists. */
   readonly #absentOwners = new Map<string, readonly string[]>()
@@ -66,7 +66,6 @@ export class Takeovers {
 
   constructor(options: TakeoverOptions) {
     this.#options = options
-    this.#returnPeriod = new ReturnPeriod(options.node, options.clock, options.reclaims)
     this.#otherOwners = new OtherOwners(options.clock, FRESH_MS)
     this.#watched = new WatchedNodes(options.verdicts)
     this.#counter = options.metrics.counter(LAYER2_METRICS.quietTakeovers)
@@ -76,14 +75,15 @@ export class Takeovers {
   review(state: ClusterState): TakeoverReview {
     this.#nodes = state.nodes
     this.#otherOwners.follow(state)
-    const { isReturning } = this.#returnPeriod
+    const { lifecycle, reclaims } = this.#options
+    const isReturning = reclaims && lifecycle.conduct.reclaims
     const isNeeded = isReturning || this.#absentOwners.size > 0 || (state.absentSpeakers?.size ?? 0) > 0
     const planner = isNeeded ? new PreviousOwnerPlanner(state) : undefined
     return {
       announces: (admitted, isNew) => {
         const { key } = admitted.service
         const before = this.previousOwnersOf(key).length
-        if (!this.#returnPeriod.isRunning) this.#interimOwners.delete(key)
+        if (!lifecycle.conduct.awaitsRelease) this.#interimOwners.delete(key)
         if (planner && isNew && isReturning) this.#reclaim(admitted, planner)
         if (planner && isNew) this.#takeOver(admitted, state, planner)
         else if (planner) this.#reviewOwners(admitted, state, planner)
@@ -99,7 +99,8 @@ export class Takeovers {
 
   /** All Services have been reviewed for this state. */
   finish({ held }: ClusterState): void {
-    this.#returnPeriod.finish(held)
+    const { lifecycle, node } = this.#options
+    if (lifecycle.conduct.reclaims && !held?.has(node)) lifecycle.send('reclaimed all')
   }
 
   /** Previous owners of the Service's addresses, the last one first. */
@@ -140,7 +141,13 @@ export class Takeovers {
 
   /** Called when a review is due although the cluster has not changed. */
   subscribe(listener: () => void): () => void {
-    const subscriptions = [this.#returnPeriod.subscribe(listener), this.#watched.listeners.add(listener)]
+    const { lifecycle } = this.#options
+    const subscriptions = [
+      lifecycle.subscribe(['awaitsRelease'], () => {
+        if (!lifecycle.conduct.awaitsRelease) listener()
+      }),
+      this.#watched.listeners.add(listener),
+    ]
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe()
       this.#watched.set(new Set())
@@ -157,7 +164,8 @@ export class Takeovers {
   #reclaim(admitted: Admitted, planner: PreviousOwnerPlanner): void {
     const node = planner.interimOwnerOf(this.#options.node, admitted)
     if (node === undefined) return
-    this.#returnPeriod.start()
+    const { lifecycle } = this.#options
+    if (!lifecycle.conduct.awaitsRelease) lifecycle.send('reclaim')
     this.#interimOwners.set(admitted.service.key, node)
     this.#note({ event: 'quietTakeover', node, msg: `took back from ${node}` })
   }

@@ -1,0 +1,64 @@
+/** Whether this node is cut off, and from what. All other code only observes, or reads the result. */
+import type { Minority } from '../../../core/announcement/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { Facts, State } from './state.ts'
+
+export interface Isolation {
+  /** It has lost all other speakers, which take its addresses if they are alive. */
+  readonly fromPeers: boolean
+  /** With `--require-majority` it reaches too few, and announces nothing by layer 2. */
+  readonly fromMajority: Minority | undefined
+  readonly fromApi: boolean
+  /** It has lost its memberlist address. Its view of the other speakers is frozen meanwhile. */
+  readonly fromAddress: boolean
+}
+
+export function isolationOf({ api }: State, facts: Facts): Isolation {
+  return {
+    fromPeers: facts.reach === 'none',
+    // Before the first join no other speaker is known.
+    fromMajority: facts.joined ? facts.minority : undefined,
+    fromApi: api.at === 'lost',
+    fromAddress: facts.hasLostAddress,
+  }
+}
+
+/** A lost carrier matters only if speakers went with it. Otherwise this one stays informed over another link. */
+export function isolatesLink({ reach, hasUnconfirmedLoss }: Facts, { carrier }: Facts['links'][number]): boolean {
+  return !carrier && (reach !== 'most' || hasUnconfirmedLoss)
+}
+
+/** While it reaches most speakers, the fault is that of the routers. */
+export function isolatesRouters({ reach, hasLostRouters }: Facts): boolean {
+  return hasLostRouters && reach !== 'most'
+}
+
+const API_SERVER_LOST: Reason = {
+  code: 'apiServerLost',
+  message: 'this speaker cannot reach the API server and may have missed a change',
+}
+const ADDRESS_LOST: Reason = {
+  code: 'memberlistAddressLost',
+  message: 'this speaker has lost its memberlist address and cannot reach the others',
+}
+
+export function stalenessOf({ fromAddress, fromApi }: Isolation): Reason | undefined {
+  if (fromAddress) return ADDRESS_LOST
+  return fromApi ? API_SERVER_LOST : undefined
+}
+
+/** Another speaker that answers for an address of this one. */
+export interface Rival {
+  readonly node: string
+  readonly isMember: boolean
+  readonly isIsolated: boolean
+  /** The address has been left to it before. */
+  readonly hasAddress: boolean
+}
+
+/** The outage rule. Of two isolated speakers, the one whose node name comes first keeps the address. */
+export function yieldsTo(rival: Rival, node: string, isolation: Isolation): boolean {
+  if (rival.node === node || stalenessOf(isolation) === undefined) return false
+  if (!rival.isMember) return isolation.fromAddress
+  return rival.hasAddress || !rival.isIsolated || rival.node < node
+}
