@@ -1,5 +1,5 @@
 # For a tag that `npm version` has made: images and chart go to the repository's registry, the files to a release of the forge.
-# With the secrets COSIGN_KEY and COSIGN_PASSWORD they are signed.
+# With the secrets COSIGN_KEY and COSIGN_PASSWORD they are signed. The manual goes to GitHub Pages.
 name: Release
 
 on:
@@ -70,3 +70,28 @@ jobs:
       - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./*
         env:
           GH_TOKEN: ${{ github.token }}
+
+  site:
+    needs: publish
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/configure-pages@v5
+        id: pages
+      - run: npm run docs -- --build
+        env:
+          SITE_BASE: ${{ steps.pages.outputs.base_path }}/
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: build/site
+      - uses: actions/deploy-pages@v4
+        id: deployment

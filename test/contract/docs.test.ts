@@ -5,6 +5,9 @@ import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { after, test } from 'node:test'
+import { linkedFiles } from '../../tools/site/links.ts'
+import { filesOfSite } from '../../tools/site/pages.ts'
+import { sidebarOf } from '../../tools/site/sidebar.ts'
 
 const PAGES = globSync(['*.md', '{docs,examples}/**/*.md'])
 const METALLBCTL = resolve('src/apps/metallbctl.ts')
@@ -66,12 +69,16 @@ test('`kubectl apply -k deploy`, as in the installation guide, applies every man
 })
 
 test('links lead to files and headings that exist', () => {
-  for (const page of [...PAGES, ...globSync('{src,test}/**/README.md')])
-    for (const [link, target, anchor] of readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)) {
-      const file = target ? join(dirname(page), target) : page
-      assert.ok(existsSync(file), `${page}: ${link}`)
-      assert.ok(!anchor || anchorsOf(file).includes(anchor), `${page}: ${link}`)
-    }
+  const links = [...PAGES, ...globSync('{src,test}/**/README.md')].flatMap(linkedFiles)
+  assert.ok(links.length > 500)
+})
+
+test('a link to a missing file or heading is an error', () => {
+  const page = join(directory, 'page.md')
+  writeFileSync(page, '[text](gone.md)')
+  assert.throws(() => linkedFiles(page), /gone.md does not exist/)
+  writeFileSync(page, '# `--flag=3s`\n[text](#--flag3s) [text](#comment)\n```sh\n# comment\n```')
+  assert.throws(() => linkedFiles(page), /has no heading #comment/)
 })
 
 test('every dependency is explained in docs/decisions', () => {
@@ -92,18 +99,14 @@ test('every dependency is explained in docs/decisions', () => {
   )
 })
 
-test('every page under docs/ is mentioned in another page', () => {
-  const texts = PAGES.map(page => [page, readFileSync(page, 'utf8')] as const)
-  for (const page of PAGES.filter(page => page !== 'README.md')) {
-    const isNamed = texts.some(([from, text]) => from !== page && text.includes(page.split('/').at(-1)!))
-    assert.ok(isNamed, page)
-  }
+test('links lead from the README to every page, so that the site has it', () => {
+  const files = filesOfSite()
+  for (const page of PAGES) assert.ok(files.has(page), page)
 })
 
-test("the manual's index lists every page", () => {
-  const index = readFileSync('docs/README.md', 'utf8')
-  for (const page of globSync('{concepts,guide,reference}/*.md', { cwd: 'docs' }))
-    assert.ok(index.includes(`](${page})`), page)
+test("the manual's index puts every page into the site's sidebar", () => {
+  const sidebar = JSON.stringify(sidebarOf(readFileSync('docs/README.md', 'utf8')))
+  for (const page of globSync('docs/{concepts,guide,reference}/*.md')) assert.ok(sidebar.includes(`"/${page}"`), page)
 })
 
 test('the files named in ARCHITECTURE exist', () => {
@@ -182,17 +185,6 @@ function rowsOf(section: string): string[][] {
       .split('|')
       .slice(1, -1)
       .map(cell => cell.trim()),
-  )
-}
-
-/** As GitHub makes them from headings. */
-function anchorsOf(page: string): string[] {
-  const headings = readFileSync(page, 'utf8').match(/(?<=^#+ ).*/gm) ?? []
-  return headings.map(heading =>
-    heading
-      .toLowerCase()
-      .replace(/[^\w -]/g, '')
-      .replaceAll(' ', '-'),
   )
 }
 

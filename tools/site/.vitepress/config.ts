@@ -1,0 +1,68 @@
+/** Paths start at the repository's root, where tools/site.sh runs VitePress. */
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { defineConfig, type MarkdownRenderer } from 'vitepress'
+import { anchorOf } from '../links.ts'
+import { PAGES_FOLDER } from '../pages.ts'
+import { sidebarOf } from '../sidebar.ts'
+
+const { version, description } = JSON.parse(readFileSync('package.json', 'utf8'))
+
+/** The search leaves out source files and the pages about them. */
+const NOT_SEARCHED = /^(src|test|tools|deploy|bench|github|LICENSE|docs\/decisions)/
+
+export default defineConfig({
+  title: 'MetalLB in TypeScript',
+  description,
+  base: process.env.SITE_BASE,
+  srcDir: resolve(PAGES_FOLDER),
+  outDir: resolve('build/site'),
+  cacheDir: resolve('build/site-cache'),
+  markdown: {
+    // Angle brackets, braces and the colons of IPv6 addresses are text.
+    html: false,
+    attrs: { disable: true },
+    emoji: { defs: {} },
+    anchor: { slugify: anchorOf },
+    config: markdown => markdown.use(showFileNames).use(keepAnchors),
+  },
+  vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
+  themeConfig: {
+    nav: [
+      { text: 'Manual', link: '/docs/' },
+      { text: 'Examples', link: '/examples/' },
+      { text: `Changelog (${version})`, link: '/CHANGELOG' },
+    ],
+    sidebar: sidebarOf(readFileSync('docs/README.md', 'utf8')),
+    outline: [2, 3],
+    search: {
+      provider: 'local',
+      options: {
+        detailedView: true,
+        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        _render: (text, page, markdown) => (NOT_SEARCHED.test(page.relativePath) ? '' : markdown.render(text, page)),
+      },
+    },
+  },
+})
+
+/** Puts the NAME of `file=NAME` above a code block. */
+function showFileNames({ renderer, utils }: MarkdownRenderer): void {
+  const render = renderer.rules.fence!
+  renderer.rules.fence = (tokens, index, ...rest) => {
+    const [language, file] = tokens[index].info.split(' file=')
+    tokens[index].info = language
+    const caption = file ? `<p class="file-name">${utils.escapeHtml(file)}</p>` : ''
+    return caption + render(tokens, index, ...rest)
+  }
+}
+
+/** VitePress rewrites the anchors of links by its own rules, so that #--fast-failover would miss its heading. */
+function keepAnchors({ renderer }: MarkdownRenderer): void {
+  const render = renderer.rules.link_open!
+  renderer.rules.link_open = (tokens, index, ...rest) => {
+    const anchor = tokens[index].attrGet('href')?.match(/#[\w-]+$/)?.[0]
+    const html = render(tokens, index, ...rest)
+    return anchor ? html.replace(/(?<=href="[^"#]*)#[^"]*/, anchor) : html
+  }
+}

@@ -1,0 +1,29 @@
+/** The links between the files of the repository. They work on GitHub, and the site follows GitHub's rules. */
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+
+/** The groups are the relative path and the anchor. Either may be empty. */
+export const LINK = /\]\((?!https?:)([^)#]*)(#[^)]*|)\)/g
+
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, '')
+    .replaceAll(' ', '-')
+}
+
+/** The files to which a page links. Throws if one of them, or the heading in it, does not exist. */
+export function linkedFiles(page: string): string[] {
+  return [...readFileSync(page, 'utf8').matchAll(LINK)].map(([, target, anchor]) => {
+    const file = target ? join(dirname(page), target) : page
+    if (!existsSync(file)) throw new Error(`${page} has a dead link: ${file} does not exist`)
+    if (anchor && !anchorsOf(file).includes(anchor))
+      throw new Error(`${page} has a dead link: ${file} has no heading ${anchor}`)
+    return file
+  })
+}
+
+function anchorsOf(page: string): string[] {
+  const prose = readFileSync(page, 'utf8').replace(/^```.*?^```/gms, '')
+  return (prose.match(/(?<=^#+ ).*/gm) ?? []).map(heading => `#${anchorOf(heading)}`)
+}
