@@ -4,6 +4,9 @@ description: Load balancer addresses for Kubernetes clusters that have no cloud 
 type: application
 version: 0.3.0
 appVersion: 0.3.0
+annotations:
+  metallb.io/oldest-tested-kubernetes: '1.34'
+# This refuses only clusters that lack discovery.k8s.io/v1 and policy/v1. It does not say that all others work.
 kubeVersion: '>= 1.21.0-0'
 dependencies:
   - { name: crds, version: 0.1.0, condition: crds.enabled }
