@@ -92,6 +92,7 @@ case $1 in
     npm run --silent lint
     npm run --silent typecheck
     node tools/generate-crds.ts --check
+    npm run --silent docs -- --build
     ;;
   long)
     install_for_long

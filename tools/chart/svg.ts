@@ -117,6 +117,6 @@ function drawCell(figures: readonly Figure[], scale: Scale): string[] {
     ...lengths.map((length, index) => box(`bar${index}`, 0, 2 + index * BAR_HEIGHT, length, BAR_HEIGHT)),
   ]
   if (figures.some(figure => figure.isWorse)) parts.push(text('worse', Math.round(longest) + 4, 13, 'worse'))
-  else if (longest === 0) parts.push(text('tick', 6, 13, '0'))
+  else if (figures.every(figure => figure.seconds < 1)) parts.push(text('tick', 12, 13, longest === 0 ? '0' : '&lt;1'))
   return parts
 }

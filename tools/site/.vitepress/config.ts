@@ -14,6 +14,7 @@ const NOT_SEARCHED = /^(src|test|tools|deploy|bench|github|LICENSE|docs\/decisio
 export default defineConfig({
   title: 'MetalLB in TypeScript',
   description,
+  head: [['link', { rel: 'icon', href: 'data:,' }]], // so that browsers request none
   base: process.env.SITE_BASE,
   srcDir: resolve(PAGES_FOLDER),
   outDir: resolve('build/site'),
@@ -22,9 +23,8 @@ export default defineConfig({
     // Angle brackets, braces and the colons of IPv6 addresses are text.
     html: false,
     attrs: { disable: true },
-    emoji: { defs: {} },
     anchor: { slugify: anchorOf },
-    config: markdown => markdown.use(showFileNames).use(keepAnchors),
+    config: markdown => markdown.disable('emoji').use(showFileNames).use(keepAnchors),
   },
   vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
   themeConfig: {
