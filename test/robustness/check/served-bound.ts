@@ -1,5 +1,5 @@
 /** How long an address may be out of service. That depends on its protocol, and on what has failed. */
-import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults.ts'
+import { ENDS_PROGRAMS, type Fault, type FaultKind, HARMLESS } from '../faults.ts'
 import { boundMs } from './bounds.ts'
 import { hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
 import type { Run, Subject } from './judge.ts'
@@ -32,17 +32,10 @@ export function servedBoundMs(run: Run, subject: Subject, first: Moment, last: M
 }
 
 function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
-  const { moments, options, simulated } = run
-  const recent = moments.filter(({ clockMs }) => clockMs > first.clockMs - boundMs('served') && clockMs <= last.clockMs)
-  const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(
-    ({ kind }) => !HARMLESS.includes(kind),
-  )
-  const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
-  const hidesSecondOwner =
-    faults.some(({ towards }) => towards !== undefined) &&
-    recent.some(one => (one.announcers[address]?.length ?? 0) > 1)
-  if ((hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && last.announcers[address]?.length)
-    return boundMs('neighbor-cache')
+  const { options, simulated } = run
+  if (waitsForCache(run, address, first, last)) return boundMs('neighbor-cache')
+  const recent = momentsAround(run, first.clockMs, last)
+  const faults = faultsIn(recent)
   const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
   const healthy = options.nodes.filter(node => isHealthy(node, first))
   const hasWitness = hasHeartbeats(run) && healthy.length >= 2
@@ -59,4 +52,26 @@ function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, l
       event?.kind === 'repair' && ENDS_PROGRAMS.includes(event.fault.kind) && clockMs < first.clockMs + singleMs,
   )
   return bootsEarly ? boundMs('served') + detectionMs : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
+}
+
+/** The client's entry went wrong when its connections began to fail. Other nodes may have become able since. */
+function waitsForCache(run: Run, address: string, first: Moment, last: Moment): boolean {
+  const served = run.moments.findLastIndex(({ clockMs, connects }) => clockMs < first.clockMs && connects[address])
+  const failedMs = Math.max(run.moments[served + 1]!.clockMs, first.clockMs - boundMs('neighbor-cache'))
+  const recent = momentsAround(run, failedMs, last)
+  const faults = faultsIn(recent)
+  const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
+  const hidesSecondOwner =
+    faults.some(({ towards }) => towards !== undefined) &&
+    recent.some(one => (one.announcers[address]?.length ?? 0) > 1)
+  return (hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && Boolean(last.announcers[address]?.length)
+}
+
+/** Those of an outage, and of the time before it in which its cause may lie. */
+function momentsAround({ moments }: Run, fromMs: number, last: Moment): Moment[] {
+  return moments.filter(({ clockMs }) => clockMs > fromMs - boundMs('served') && clockMs <= last.clockMs)
+}
+
+function faultsIn(moments: readonly Moment[]): Fault[] {
+  return [...new Set(moments.flatMap(({ faults }) => faults.all))].filter(({ kind }) => !HARMLESS.includes(kind))
 }

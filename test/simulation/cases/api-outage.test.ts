@@ -80,6 +80,16 @@ for (const [knowledge, outageMs] of [
     await trial.expectNoMove(20_000)
   })
 
+test('with --no-fail-back, an isolated speaker takes the addresses of a node whose drain it has missed', async () => {
+  const trial = await Trial.start(2, { noFailBack: true })
+  await trial.during(QUIET_MS, 'node-drained', ['node2'])
+  await trial.world.run(1000)
+  trial.fault('api-unreachable', ['node2'])
+  await trial.expectNoMove(70_000)
+  trial.fault('node-drained', ['node1'])
+  await trial.expectOwners(15_000, 'node2')
+})
+
 test('with --no-fail-back, a speaker that has missed its own record takes its addresses again', async () => {
   const trial = await Trial.start(2, { noFailBack: true })
   trial.fault('watches-lag', ['node2'])

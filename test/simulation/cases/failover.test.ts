@@ -163,10 +163,10 @@ test('without heartbeats, all speakers learn at once that another one has become
 })
 
 for (const kind of ['one-way-loss', 'partition'] as const)
-  test(`addresses stay where they are while a lasting ${kind} leaves one of nine nodes a single peer`, async () => {
-    const trial = await Trial.start(9, { requireMajority: true })
+  test(`addresses stay where they are while a lasting ${kind} leaves one of seven nodes a single peer`, async () => {
+    const trial = await Trial.start(7)
     trial.fault(kind, trial.except('node1', 'node5'), ['node5'])
     await trial.world.run(12_000) // from then on memberlist alone decides
-    await trial.expectNoMove(20_000)
+    await trial.expectNoMove(30_000)
     assert.ok(trial.isAmong(trial.nodes))
   })

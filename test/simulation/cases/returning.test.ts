@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { CALM } from '../network/links.ts'
 import { nodeNames } from '../network/plan.ts'
-import { servicePlan } from '../setup.ts'
+import { plainSetup, servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'
 
 const OTHERS = ['node2', 'node3']
@@ -53,6 +53,14 @@ test('a node that loses its address leaves its clients to the others, and takes 
   assert.equal(trial.stateOf('node1'), 'Isolated(address)')
   repair()
   await trial.expectOwners(1000, before)
+})
+
+test('a node whose address is back answers again within 1.5 s, also without the API server', async () => {
+  const trial = await Trial.start(4, plainSetup(4, 60))
+  const before = trial.owners
+  trial.fault('api-unreachable', ['node1'])
+  await trial.during(10_000, 'address-lost', ['node1'])
+  await trial.expectOwners(1500, before)
 })
 
 test('a speaker that restarts together with kube-proxy keeps its clients', async () => {

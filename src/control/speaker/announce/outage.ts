@@ -46,6 +46,8 @@ interface Contested {
   readonly claimant?: string
   /** A claimant that gets the address without a query, because clients use it already. */
   incumbent?: string
+  /** The claim came while this node lacked its memberlist address. */
+  readonly duringAddressLoss?: boolean
   /** When to ask who answers for it. */
   queryAtMs: number
   /** The node that this one leaves the address to. */
@@ -79,7 +81,7 @@ export class OutageRule implements Task {
     this.#subscriptions = [
       claims.onClaim(claim => this.#remember(claim)),
       membership.subscribe(({ kind, node }) => {
-        if (kind === 'NodeLeave') this.#resume(node)
+        if (kind === 'NodeLeave') this.#resume(({ owner }) => owner === node)
       }),
       lifecycle.subscribe(['staleness'], () => this.#endYielding()),
     ]
@@ -119,6 +121,7 @@ export class OutageRule implements Task {
       interface: name,
       claimedMs: nowMs,
       claimant,
+      duringAddressLoss: this.#hasLostAddress,
       queryAtMs: nowMs + DURATIONS.takeover,
       incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
     })
@@ -224,7 +227,7 @@ export class OutageRule implements Task {
     const before = contested.owner
     contested.owner = owner
     this.#listeners.notify()
-    if (owner === undefined) this.#countSilence(before!)
+    if (owner === undefined) this.#countSilence(before!, contested)
     else this.#countAnswer(owner)
   }
 
@@ -235,9 +238,11 @@ export class OutageRule implements Task {
     for (const contested of this.#contested.values()) if (contested.claimant === node) contested.incumbent = node
   }
 
-  #countSilence(node: string): void {
+  #countSilence(node: string, { duringAddressLoss }: Contested): void {
     this.#silent = { node, count: this.#silent.node === node ? this.#silent.count + 1 : 1 }
-    if (this.#silent.count >= GIVEN_UP) this.#resume(node)
+    // When the memberlist address is back, all other speakers give up at the same time what they took over.
+    if (duringAddressLoss && !this.#hasLostAddress) this.#resume(one => one.duringAddressLoss === true)
+    else if (this.#silent.count >= GIVEN_UP) this.#resume(({ owner }) => owner === node)
   }
 
   #yieldsTo(other: string, { owner }: Contested): boolean {
@@ -251,13 +256,10 @@ export class OutageRule implements Task {
     return yieldsTo(rival, node, lifecycle.conduct.isolation)
   }
 
-  /**
-   * Answers at once for all addresses left to the node. Soon after, this speaker checks whether another one answers for
-   * them.
-   */
-  #resume(node: string): void {
+  /** Answers at once for these yielded addresses, and checks soon whether another speaker answers for them. */
+  #resume(isFree: (contested: Contested) => boolean): void {
     const nowMs = this.#options.clock.monotonic()
-    const left = [...this.#contested].filter(([, { owner }]) => owner === node)
+    const left = [...this.#contested].filter(([, one]) => one.owner !== undefined && isFree(one))
     for (const [ip, contested] of left) {
       this.#contested.set(ip, {
         interface: contested.interface,
