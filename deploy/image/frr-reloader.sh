@@ -185,7 +185,11 @@ watch_sessions() {
       has_ports=1
       take_bfd_ports
     fi
-    vtysh -c 'show bgp vrf all neighbors json' -c 'show bfd peers json' >"$volume/.sessions.new" 2>/dev/null
+    # Without -d vtysh also connects to mgmtd. When it disconnects, FRR 10 loses the change that another vtysh is making.
+    {
+      vtysh -d bgpd -c 'show bgp vrf all neighbors json'
+      vtysh -d bfdd -c 'show bfd peers json'
+    } >"$volume/.sessions.new" 2>/dev/null
     publish .sessions
   done
 }

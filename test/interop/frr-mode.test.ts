@@ -1,6 +1,10 @@
 /** METALLB_BGP_TYPE=frr: FRR's daemons beside the speaker, the reloader of the image, and a router. */
 import assert from 'node:assert/strict'
+import { rmSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { type TestContext, test } from 'node:test'
+import { queryFrrDaemon } from '../../src/adapters/system/frr-vty.ts'
+import { frrSeries, liveness, type Query } from '../../src/apps/frr-metrics/answers.ts'
 import type { Peer } from '../../src/core/config/index.ts'
 import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
@@ -79,6 +83,35 @@ besideRouter('FRR mode', NETNS, () => {
       await waitFor(() => speaker.backend.seen()[0]?.bfd?.state === 'up', 'BFD')
       const view = speaker.protocol.view('tor', [WEB])
       assert.deepEqual(view, { peer: 'tor', state: 'established', notSent: [], bfd: 'up' })
+
+      await t.test('frr-metrics reads the sessions, and finds the daemons', async () => {
+        const query: Query = (daemon, command) => queryFrrDaemon(pod.sockets, daemon, command)
+        const series = await frrSeries(query, speaker.log)
+        assert.match(series, /^metallb_bgp_session_up\{peer="10.20.0.2:179".* 1$/m)
+        assert.match(series, /^metallb_bfd_session_up\{peer="10.20.0.2".* 1$/m)
+        assert.match(series, /^metallb_bfd_control_packet_input\{.* [1-9]\d*$/m)
+        assert.match(await query('bgpd', 'show running-config'), /^router bgp 64500$.*^ neighbor 10.20.0.2 /ms)
+        await assert.rejects(query('bgpd', 'show nothing'), /bgpd refused the command: .*Unknown command/)
+        const probe = () => liveness(query)(new URL('https://127.0.0.1/livez'))
+        assert.deepEqual(await probe(), { status: 404, body: 'missing: watchfrr\n' })
+        pod.run('/usr/lib/frr/watchfrr', '--dry', 'bgpd')
+        await waitFor(async () => (await probe()).status === 200, 'watchfrr')
+      })
+
+      // FRR 10 loses the change that it is making when any client of mgmtd disconnects.
+      await t.test('the reloader follows the sessions without connecting to mgmtd', async t => {
+        let connections = 0
+        const path = `${pod.sockets}/mgmtd.vty`
+        rmSync(path, { force: true })
+        const mgmtd = createServer(socket => {
+          connections++
+          socket.destroy()
+        }).listen(path)
+        t.after(() => mgmtd.close())
+        await router.ask('configure terminal', 'router bgp', 'bgp shutdown')
+        await waitFor(() => speaker.state() !== 'established', 'the speaker to know that the session is down')
+        assert.equal(connections, 0)
+      })
     })
 
     test(`${release} refuses broken extras: an event on the ConfigMap says so, and routes stay advertised`, async t => {

@@ -87,6 +87,11 @@ export class FrrPod {
     return readFileSync(join(this.volume, 'frr.conf'), 'utf8')
   }
 
+  /** The folder with the sockets of the daemons. */
+  get sockets(): string {
+    return `/proc/${this.#holder!.pid}/root/run/frr`
+  }
+
   /** Standard output; empty where it fails. */
   async vtysh(command: string): Promise<string> {
     return (await run(this.#inside('vtysh', '-c', command))).stdout

@@ -1,16 +1,15 @@
 /** `metallb frr-metrics`: metrics and liveness of the FRR that the speaker uses in FRR mode. Runs in FRR's image. */
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
 import { type HttpHandler, MetricsServer, parseTlsFlags, reviewAccess } from '../../adapters/http/index.ts'
 import { Connection, KubeClient, loadAccess } from '../../adapters/kube/index.ts'
 import { JsonLogger } from '../../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../../adapters/metrics/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
+import { queryFrrDaemon } from '../../adapters/system/frr-vty.ts'
 import { systemRandom as random } from '../../adapters/system/random.ts'
 import type { Logger } from '../../ports/index.ts'
 import { endingSignal, whenAborted } from '../ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from '../flags.ts'
-import { frrSeries, liveness, type Vtysh } from './answers.ts'
+import { frrSeries, liveness, type Query } from './answers.ts'
 
 export const frrMetricsFlags = {
   'metrics-port': { type: 'int', default: 9121, help: 'HTTPS port of the metrics' },
@@ -26,10 +25,7 @@ export const frrMetricsFlags = {
 
 type Flags = FlagValues<typeof frrMetricsFlags>
 
-const run = promisify(execFile)
-/** Every neighbor takes about 3 kB. */
-const vtysh: Vtysh = async command =>
-  (await run('vtysh', ['-c', command], { maxBuffer: 64 * 1024 * 1024, timeout: 10_000 })).stdout
+const query: Query = (daemon, command) => queryFrrDaemon('/var/run/frr', daemon, command)
 
 export async function main(args: readonly string[]): Promise<number> {
   const parsed = parseFlags(frrMetricsFlags, args, {})
@@ -66,7 +62,7 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
   const api = new KubeClient(new Connection({ access, clock, metrics, userAgent: 'metallb-frr-metrics' }), random)
   const review = reviewAccess({ api, clock, random, log })
   const exposition: HttpHandler = async () => ({
-    body: `${await metrics.text()}${await frrSeries(vtysh, log)}`,
+    body: `${await metrics.text()}${await frrSeries(query, log)}`,
     type: metrics.contentType,
   })
   return new MetricsServer({
@@ -78,6 +74,6 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
     ...(cert && key && { certFiles: { cert, key } }),
     // kubelet asks for the liveness, and has no token.
     authorize: async (token, verb, path) => (path === '/livez' ? 'ok' : review(token, verb, path)),
-    routes: { [flags['metrics-path']]: exposition, '/livez': liveness(vtysh) },
+    routes: { [flags['metrics-path']]: exposition, '/livez': liveness(query) },
   })
 }

@@ -1,5 +1,4 @@
 export * from './backend.ts'
-export { missingDaemons } from './daemons.ts'
 export * from './mask.ts'
 export { isFamilyRefused, sessionState, troubleOf } from './neighbor-state.ts'
 export { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { missingDaemons } from './daemons.ts'
 import { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'
 import { readBfdCounters, readBfdPeers, readNeighbors, readSessions } from './vtysh.ts'
 
@@ -67,9 +66,4 @@ test('two answers of vtysh in one text are separated; the answer of a daemon tha
   assert.deepEqual([...both.neighbors.get('default')!.keys()], ['192.0.2.1', 'eth1'])
   assert.equal(both.bfdPeers[0]?.status, 'up')
   assert.deepEqual(readSessions('\n'), { neighbors: new Map(), bfdPeers: [] })
-})
-
-test('FRR is alive with its five daemons, whatever else runs', () => {
-  assert.deepEqual(missingDaemons(' ripd zebra bgpd watchfrr staticd bfdd\n'), [])
-  assert.deepEqual(missingDaemons('zebra bgpd staticd watchfrr'), ['bfdd'])
 })

@@ -34,7 +34,7 @@ async function reportsOf({ neighbor, advertised, route }: Frr, mode = 'frr', pre
     [`show bgp vrf default ipv4 unicast ${PREFIX} json`]: route,
   }
   const live = new FakeLiveCluster()
-  live.podOutput = (_pod, [, , command]) => JSON.stringify(answers[command!])
+  live.podOutput = (_pod, command) => JSON.stringify(answers[command.at(-1)!])
   const { frr } = await evidenceAboutFrr(live, clusterInMode(mode), [{ node: 'n1', prefixes }])
   return frr
 }

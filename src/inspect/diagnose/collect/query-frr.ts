@@ -52,7 +52,8 @@ type Vtysh = <T>(command: string, read: (output: string) => T) => Promise<T | un
 
 function vtyshIn({ metadata }: PodResource, live: LiveCluster): Vtysh {
   return async (command, read) => {
-    const result = await live.runInPod(metadata, 'frr', ['vtysh', '-c', command])
+    // Without -d vtysh also connects to mgmtd, which disturbs a change that FRR 10 is making.
+    const result = await live.runInPod(metadata, 'frr', ['vtysh', '-d', 'bgpd', '-c', command])
     try {
       return result?.isSuccess ? read(result.output) : undefined
     } catch {
