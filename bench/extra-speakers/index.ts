@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { createNode, type Host, inside, ip, type Lab } from '../../src/lab/index.ts'
+import { type Host, inside, ip } from '../../src/lab/index.ts'
 
 export interface Speaker {
   readonly name: string
@@ -54,15 +54,4 @@ export class ExtraSpeakers {
   stop(): void {
     this.#child.kill()
   }
-}
-
-/** Also creates their Nodes and Pods. The result or the end of the lab stops them. */
-export async function addSpeakers(lab: Lab, count: number): Promise<() => void> {
-  const keyDirectory = join(lab.dir, 'ml_secret_key/node1')
-  const extra = await ExtraSpeakers.start(lab.router, { real: lab.plan.nodes, keyDirectory, isUpstream: false })
-  for (let n = 0; n < count; n++) {
-    extra.add(extraSpeaker(n))
-    await createNode(lab.kube, { ...lab.plan.nodes[0]!, ...extraSpeaker(n) })
-  }
-  return () => extra.stop()
 }

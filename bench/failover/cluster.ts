@@ -1,10 +1,10 @@
 /** The lab of a case: a Pod on every node, a Service for each address, and the load balancer. */
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { schedulingOf } from '../scheduling.ts'
 import type { Balancer } from './balancer.ts'
 import { type Case, isKeepalived } from './cases.ts'
 import { Keepalived } from './keepalived.ts'
+import { schedulingOf } from './scheduling.ts'
 
 /** The default of `--node-monitor-grace-period` since Kubernetes 1.32. */
 export const NOT_READY_MS = 50_000

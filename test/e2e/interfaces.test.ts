@@ -1,5 +1,4 @@
 // Changes of network interfaces while the layer 2 responder runs, tested by a client on the same segment.
-// bench/interfaces.ts measures the reaction times.
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Mac } from '../../src/core/ip/index.ts'

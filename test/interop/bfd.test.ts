@@ -126,7 +126,7 @@ for (const [release, root] of RELEASES)
         const tookMs = down.at - killedAt
         assert.equal(down.cause, 'detectionTimeExpired')
         assert.equal(down.diagnostic, 1)
-        assert.ok(tookMs > DETECTION_MS / 2, `after ${tookMs} ms`) // the upper bound is measured in bench/bfd.ts
+        assert.ok(tookMs > DETECTION_MS / 2, `after ${tookMs} ms`) // the upper bound is measured in bench/bgp-path.ts
         await frr.startBfdd()
         await frr.configure(...FRR_FAST)
       })
