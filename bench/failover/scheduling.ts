@@ -1,4 +1,4 @@
-import type { Lab } from '../src/lab/index.ts'
+import type { Lab } from '../../src/lab/index.ts'
 
 /** What the first speaker has logged about real-time scheduling. Some machines refuse it in spite of SYS_NICE. */
 export function schedulingOf(lab: Lab): string {

@@ -1,7 +1,7 @@
 import { channel } from 'node:diagnostics_channel'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const POLL_MS = 20
+const MAX_POLL_MS = 20
 const REPORT_EVERY_MS = 10_000
 
 /** A condition for which the lab is waiting, and since when. */
@@ -36,11 +36,11 @@ export async function reportWaiting<T>(what: string, work: Promise<T>): Promise<
 
 /**
  * Polls the condition until it returns a value other than undefined and false. Rejects after the timeout. The default
- * timeout is long enough for a heavily overloaded machine.
+ * timeout is long enough for a heavily overloaded machine. Without `what`, the error quotes the condition.
  */
 export function waitFor<T>(
   condition: () => T | Promise<T>,
-  what: string,
+  what = String(condition),
   timeoutMs = 120_000,
 ): Promise<Exclude<T, undefined | false>> {
   return reportWaiting(what, poll(condition, what, timeoutMs))
@@ -48,10 +48,10 @@ export function waitFor<T>(
 
 async function poll<T>(condition: () => T | Promise<T>, what: string, timeoutMs: number) {
   const end = performance.now() + timeoutMs
-  for (;;) {
+  for (let pauseMs = 1; ; pauseMs = Math.min(pauseMs + 1, MAX_POLL_MS)) {
     const value = await condition()
     if (value !== undefined && value !== false) return value as Exclude<T, undefined | false>
     if (performance.now() > end) throw new Error(`timed out after ${timeoutMs / 1000} s waiting for ${what}`)
-    await sleep(POLL_MS)
+    await sleep(pauseMs)
   }
 }

@@ -5,7 +5,7 @@ import { waitFor } from '../../src/lab/index.ts'
 const POLL_MS = 300
 const TIMEOUT_MS = 240_000
 
-/** Polls the condition until it returns a value other than undefined and false. */
+/** `waitFor`, for conditions that run a program such as kubectl. */
 export function until<T>(condition: () => T | Promise<T>, what: string): Promise<Exclude<T, undefined | false>> {
   const slowly = async () => {
     const value = await condition()

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openUdp } from '../../src/adapters/system/udp.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeNetwork } from '../../src/testing/fake-network.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { datagramContract } from './datagram.ts'
-import { until } from './loopback.ts'
 
 datagramContract('fake network', async () => {
   const clock = new FakeClock()
@@ -29,7 +29,7 @@ for (const [name, address] of [
 ] as const) {
   datagramContract(name, async () => {
     const [left, right] = [await openUdp({ address, port: 0 }), await openUdp({ address, port: 0 })]
-    return { left, right, leftAt: { address, port: left.port }, rightAt: { address, port: right.port }, until }
+    return { left, right, leftAt: { address, port: left.port }, rightAt: { address, port: right.port }, until: waitFor }
   })
 }
 

@@ -8,7 +8,7 @@ export interface DatagramPair {
   readonly leftAt: { address: string; port: number }
   readonly rightAt: { address: string; port: number }
   /** Waits until the condition holds, and rejects if it never does. */
-  readonly until: (condition: () => boolean) => Promise<void>
+  readonly until: (condition: () => boolean) => Promise<unknown>
 }
 
 /** The tests for every DatagramSocket: the fake network and the loopback adapter. */

@@ -5,9 +5,8 @@ import { systemClock } from '../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../src/adapters/system/random.ts'
 import { type SecretResource, secrets } from '../../src/api/index.ts'
 import { type ApiServer, startApiServer } from '../../src/lab/apiserver/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { silent } from '../../src/ports/index.ts'
-
-const WAIT_MS = 20_000
 
 /** Failures that need an API server. The scripted one of reflector.test.ts covers the others. */
 const disturbances: [string, (server: ApiServer) => void | Promise<void>][] = [
@@ -56,7 +55,7 @@ for (const [name, disturb] of disturbances)
     const informer = informers.of(secrets, { namespace: 'default' })
     informers.start()
     for (const secret of ['kept', 'gone']) await client.create(secrets, secretOf(secret, 'YQ==') as SecretResource)
-    await until(() => informer.list().length === 2)
+    await waitFor(() => informer.list().length === 2)
     assert.equal(server.requests.get('list secrets'), undefined, 'the list was streamed')
     const changes: string[] = []
     informer.subscribe(({ kind, object }) => void changes.push(`${kind} ${object.metadata.name}`))
@@ -64,7 +63,7 @@ for (const [name, disturb] of disturbances)
     await disturb(server)
     server.objects.delete(secrets, { namespace: 'default', name: 'gone' })
     server.objects.put(secretOf('last', 'YQ=='))
-    await until(() => changes.includes('added last') && changes.includes('deleted gone'))
+    await waitFor(() => changes.includes('added last') && changes.includes('deleted gone'))
     assert.equal(changes.includes('deleted kept') || changes.includes('added kept'), false)
     const stored = await client.list(secrets, { namespace: 'default' })
     assert.deepEqual(
@@ -80,12 +79,5 @@ for (const [name, disturb] of disturbances)
       isBehind = informers.isBehind()
     })
     await server.stop()
-    await until(() => isBehind)
+    await waitFor(() => isBehind)
   })
-
-async function until(condition: () => boolean): Promise<void> {
-  for (let waited = 0; !condition(); waited += 2) {
-    if (waited > WAIT_MS) assert.fail(`the condition did not hold within ${WAIT_MS} ms`)
-    await new Promise(resolve => setTimeout(resolve, 2))
-  }
-}

@@ -4,13 +4,13 @@ import { test } from 'node:test'
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/sockets/packet-socket.ts'
 import { macBytes } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
 import { FakeLink } from '../../src/testing/fake-link.ts'
 import { whyNoRoot } from '../skip.ts'
 import { backlogDrops } from './backlog.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
 import { EVERYONE, frameTo, type LinkPair, LONG_BURST, linkContract, next } from './link.ts'
-import { until } from './loopback.ts'
 
 linkContract('simulated', () => ({ ...FakeLink.pair(), rightMac: Uint8Array.of(2, 0, 0, 0, 0, 2) }))
 
@@ -77,7 +77,7 @@ test('veth pair: frames arrive again after the interface was down', { skip }, as
     length = pair.right.receive(new Uint8Array(128))
     return length >= 0
   }
-  await until(arrives)
+  await waitFor(arrives)
   assert.equal(length, 60)
   pair.left.close()
   pair.right.close()

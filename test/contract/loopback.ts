@@ -1,5 +1,4 @@
 /** Functions for tests with real sockets. */
-import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { enterFreshNetwork } from './fresh-network.ts'
 
@@ -11,11 +10,4 @@ export function isolateLoopback(): void {
   if (process.getuid?.() !== 0) return
   enterFreshNetwork()
   execFileSync('ip', ['link', 'set', 'lo', 'up'])
-}
-
-/** Waits until the condition holds. */
-export async function until(condition: () => boolean, limitMs = 30_000): Promise<void> {
-  const deadline = performance.now() + limitMs
-  while (!condition() && performance.now() < deadline) await new Promise(resolve => setTimeout(resolve, 2))
-  assert.ok(condition(), `the condition did not hold within ${limitMs} ms`)
 }

@@ -7,13 +7,13 @@ import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/socke
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { type KnownRouters, LinkRouters } from '../../src/control/speaker/bgp/index.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'
 import { decodeRouterPacket, encodeRouterPacket, groupMac } from '../../src/protocols/ndp/index.ts'
 import { FakeInterfaces } from '../../src/testing/fake-speaker.ts'
 import { whyNoRoot } from '../skip.ts'
 import { currentInterfaces, enterFreshNetwork } from './fresh-network.ts'
 import { next } from './link.ts'
-import { until } from './loopback.ts'
 
 const ALL_NODES = parseAddress('ff02::1')!.value
 const NEIGHBOR_SOLICITATION = 135
@@ -36,7 +36,7 @@ describe('a router link on a veth pair', { skip: whyNoRoot() ?? false }, () => {
     enterFreshNetwork()
     execFileSync('ip', ['link', 'add', 'left', 'type', 'veth', 'peer', 'name', 'right'])
     for (const name of ['left', 'right']) execFileSync('ip', ['link', 'set', name, 'up'])
-    await until(() => {
+    await waitFor(() => {
       interfaces.set(...currentInterfaces())
       return linkLocal('left') !== undefined && linkLocal('right') !== undefined // after duplicate address detection
     })
@@ -47,7 +47,7 @@ describe('a router link on a veth pair', { skip: whyNoRoot() ?? false }, () => {
     const known = new Map<string, KnownRouters>()
     for (const name of ['left', 'right']) t.after(routers.watch(name, now => known.set(name, now)))
     const others = (name: string) => known.get(name)?.routers ?? []
-    await until(() => others('left').length > 0 && others('right').length > 0)
+    await waitFor(() => others('left').length > 0 && others('right').length > 0)
     assert.deepEqual(others('left'), [linkLocal('right')!.address])
     assert.deepEqual(others('right'), [linkLocal('left')!.address])
   })

@@ -5,9 +5,10 @@ import { beforeEach, test } from 'node:test'
 import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import type { TcpAoKey } from '../../src/core/config/index.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import type { Stream, StreamAdjustment, StreamEvents } from '../../src/ports/index.ts'
 import { freePort } from '../../src/testing/free-port.ts'
-import { isolateLoopback, until } from './loopback.ts'
+import { isolateLoopback } from './loopback.ts'
 import { whyNoTcpAo } from './tcp-ao.ts'
 
 /** The kernel counts dropped segments per network namespace, and connections of earlier tests may still retransmit. */
@@ -57,7 +58,7 @@ async function connected(
     stream.destroy()
     await server.close()
   })
-  await until(() => answering !== undefined)
+  await waitFor(() => answering !== undefined)
   return { address, port, server, stream, answering: answering!, dialled, accepted }
 }
 
@@ -65,16 +66,16 @@ for (const text of ['127.0.0.1', '::1'])
   test(`${text}: the password changes at one end, then at the other, and the connection continues`, async t => {
     const { stream, answering, accepted, dialled } = await connected(t, text, { md5Password: 'old' })
     stream.write(Uint8Array.of(1))
-    await until(() => accepted.received === 1)
+    await waitFor(() => accepted.received === 1)
     const before = signatureFaults().wrong
     assert.equal(stream.adjust?.({ md5Password: 'new' }), undefined)
     stream.write(Uint8Array.of(2))
-    await until(() => signatureFaults().wrong > before)
+    await waitFor(() => signatureFaults().wrong > before)
     assert.equal(accepted.received, 1, 'data with the new signature is dropped')
     assert.equal(answering.adjust?.({ md5Password: 'new' }), undefined)
-    await until(() => accepted.received === 2)
+    await waitFor(() => accepted.received === 2)
     answering.write(Uint8Array.of(3))
-    await until(() => dialled.received === 1)
+    await waitFor(() => dialled.received === 1)
     assert.deepEqual([dialled.closed, accepted.closed], [undefined, undefined])
   })
 
@@ -83,7 +84,7 @@ test('a password can be added and removed during a connection', async t => {
   for (const [count, to] of [{ md5Password: 'x' }, {}].entries()) {
     for (const end of [stream, answering]) assert.equal(end.adjust?.(to), undefined)
     stream.write(Uint8Array.of(1))
-    await until(() => accepted.received === count + 1)
+    await waitFor(() => accepted.received === count + 1)
   }
 })
 
@@ -92,7 +93,7 @@ test('segments dropped for their signature are counted by reason', async t => {
   const counted = async (reason: 'missing' | 'wrong' | 'unexpected', cause: () => Stream) => {
     const before = signatureFaults()[reason]
     const attempt = cause()
-    await until(() => signatureFaults()[reason] > before)
+    await waitFor(() => signatureFaults()[reason] > before)
     attempt.destroy()
   }
   await counted('wrong', () => linuxStreams.connect({ address, port, md5Password: 'guess' }, quiet))
@@ -113,7 +114,7 @@ test('the keys of a listener can be replaced and removed', async t => {
     }
     const before = JSON.stringify(signatureFaults())
     const stream = linuxStreams.connect({ address, port, md5Password }, { ...quiet, connected })
-    await until(() => isConnected || (expected === 'dropped' && JSON.stringify(signatureFaults()) !== before))
+    await waitFor(() => isConnected || (expected === 'dropped' && JSON.stringify(signatureFaults()) !== before))
     stream.destroy()
     assert.equal(isConnected, expected === 'connected')
   }
@@ -137,23 +138,23 @@ test('TTL security can be turned on and off during a connection', async t => {
   assert.equal(answering.adjust?.({ ttl: 255, minTtl: 255 }), undefined)
   const before = droppedForTtl()
   stream.write(Uint8Array.of(1)) // sent with the default TTL of 64
-  await until(() => droppedForTtl() > before)
+  await waitFor(() => droppedForTtl() > before)
   assert.equal(accepted.received, 0)
   assert.equal(stream.adjust?.({ ttl: 255, minTtl: 255 }), undefined)
-  await until(() => accepted.received === 1)
+  await waitFor(() => accepted.received === 1)
   assert.equal(stream.adjust?.({}), undefined)
   const later = droppedForTtl()
   stream.write(Uint8Array.of(1))
-  await until(() => droppedForTtl() > later)
+  await waitFor(() => droppedForTtl() > later)
   assert.equal(accepted.received, 1, 'it is sent with a TTL of 64 again')
   assert.equal(answering.adjust?.({}), undefined)
-  await until(() => accepted.received === 2)
+  await waitFor(() => accepted.received === 2)
 })
 
 test('adjusting a closed connection or listener returns an error', async t => {
   const { stream, answering, accepted, server } = await connected(t, '127.0.0.1', {})
   stream.destroy()
-  await until(() => accepted.closed !== undefined)
+  await waitFor(() => accepted.closed !== undefined)
   const gone = 'the connection is gone'
   assert.deepEqual([stream.adjust?.({ ttl: 1 }), answering.adjust?.({ ttl: 1 })], [gone, gone])
   await server.close()
@@ -172,6 +173,6 @@ test('TCP-AO keys are replaced without interruption', async t => {
   for (const [count, aoKeys] of [KEYS, KEYS.toReversed(), KEYS.slice(1)].entries()) {
     for (const end of [stream, answering]) assert.equal(end.adjust?.({ aoKeys }), undefined)
     stream.write(Uint8Array.of(1))
-    await until(() => accepted.received === count + 1)
+    await waitFor(() => accepted.received === count + 1)
   }
 })

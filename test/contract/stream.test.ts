@@ -4,12 +4,13 @@ import { test } from 'node:test'
 import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { systemStreams } from '../../src/adapters/system/tcp.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import type { StreamEvents } from '../../src/ports/index.ts'
 import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { FakeStreams } from '../../src/testing/fake-stream.ts'
 import { freePort } from '../../src/testing/free-port.ts'
-import { isolateLoopback, until } from './loopback.ts'
+import { isolateLoopback } from './loopback.ts'
 import { streamContract } from './stream.ts'
 
 isolateLoopback()
@@ -33,7 +34,7 @@ for (const [name, streams] of [
   for (const text of ['127.0.0.1', '::1'])
     streamContract(`${name} on ${text}`, async () => {
       const [closedPort, openPort] = [await freePort(text), await freePort(text)]
-      return { left: streams, right: streams, at: parseAddress(text)!, closedPort, openPort, until }
+      return { left: streams, right: streams, at: parseAddress(text)!, closedPort, openPort, until: waitFor }
     })
 
 const LOOPBACK = parseAddress('127.0.0.1')!
@@ -56,7 +57,7 @@ for (const text of ['127.0.0.1', '::1'])
     }
     const wrong = dial('guess')
     const right = dial('secret')
-    await until(() => outcomes.length > 0)
+    await waitFor(() => outcomes.length > 0)
     wrong.destroy()
     right.destroy()
     await server.close()
@@ -72,7 +73,7 @@ test('TTL security: a connection with a TTL of 254 is not accepted', async () =>
   })
   const far = linuxStreams.connect({ address: LOOPBACK, port, ttl: 254 }, quiet)
   const near = linuxStreams.connect({ address: LOOPBACK, port, ttl: 255 }, quiet)
-  await until(() => accepted.length > 0)
+  await waitFor(() => accepted.length > 0)
   assert.deepEqual(accepted, [near.local?.port])
   for (const stream of [far, near]) stream.destroy()
   await server.close()
@@ -87,7 +88,7 @@ test('source address and interface are used, and errors of socket options are re
   })
   const source = parseAddress('127.0.0.9')!
   const bound = linuxStreams.connect({ address: LOOPBACK, port, source, device: 'lo' }, quiet)
-  await until(() => sources.length > 0)
+  await waitFor(() => sources.length > 0)
   assert.deepEqual(sources, [source.value])
   bound.destroy()
   const errors: string[] = []
@@ -95,7 +96,7 @@ test('source address and interface are used, and errors of socket options are re
   linuxStreams.connect({ address: LOOPBACK, port, device: 'nosuch0' }, failing)
   linuxStreams.connect({ address: LOOPBACK, port, source: parseAddress('192.0.2.77')! }, failing)
   linuxStreams.connect({ address: LOOPBACK, port, md5Password: 'x'.repeat(81) }, failing)
-  await until(() => errors.length === 3)
+  await waitFor(() => errors.length === 3)
   assert.deepEqual(errors, ['setsockopt: ENODEV', 'bind: EADDRNOTAVAIL', 'setsockopt: EINVAL'])
   await server.close()
 })
@@ -112,15 +113,15 @@ test('end resets the connection if the peer does not read', async t => {
   })
   await new Promise<void>(resolve => notReading.listen(port, '127.0.0.1', resolve))
   const stream = linuxStreams.connect({ address: LOOPBACK, port }, quiet)
-  await until(() => stream.local !== undefined)
-  await until(() => held !== undefined)
+  await waitFor(() => stream.local !== undefined)
+  await waitFor(() => held !== undefined)
   for (let n = 0; n < 200; n++) stream.write(new Uint8Array(65_536))
   let reset = false
   held!.once('error', () => {
     reset = true
   })
   stream.end()
-  await until(() => {
+  await waitFor(() => {
     if (!reset) held!.write('?') // a peer that does not read notices the reset when it writes
     return reset
   })

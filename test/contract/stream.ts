@@ -13,7 +13,7 @@ export interface StreamHosts {
   readonly closedPort: number
   readonly openPort: number
   /** Waits until the condition holds, and rejects if it never does. */
-  readonly until: (condition: () => boolean) => Promise<void>
+  readonly until: (condition: () => boolean) => Promise<unknown>
 }
 
 /** The events at one end, in order. */

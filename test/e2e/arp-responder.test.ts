@@ -8,11 +8,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { REPLY, REQUEST } from '../../src/protocols/arp/index.ts'
 import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
 import { backlogDrops } from '../contract/backlog.ts'
 import { whyNoRoot } from '../skip.ts'
-import { buildSegment, Client, Node, tearDown, until } from './arp-segment.ts'
+import { buildSegment, Client, Node, tearDown } from './arp-segment.ts'
 
 describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   let client: Client
@@ -33,7 +34,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     const macs = [...output.matchAll(/from ([0-9a-f:]{17})/g)].map(([, mac]) => mac)
     assert.deepEqual(macs, Array(5).fill(a.mac()))
     assert.match(output, /5 packets received, +0% unanswered \(0 extra\)/)
-    await until('all rounds', () => client.gratuitous('10.77.0.240').length >= 2 * ROUNDS_MS.length)
+    await waitFor(() => client.gratuitous('10.77.0.240').length >= 2 * ROUNDS_MS.length, 'all rounds')
     assert.deepEqual(client.gratuitous('10.77.0.240'), Array(2 * ROUNDS_MS.length).fill(a.mac()))
     assert.deepEqual(new Set(client.gratuitous('10.77.0.241')), new Set([b.mac()]))
     assert.deepEqual(await counted(a, '10.77.0.240', 2 * ROUNDS_MS.length, 5), {
@@ -47,12 +48,12 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   /** The counters of the address, as soon as they include this many gratuitous packets and responses. */
   async function counted(node: Node, ip: string, gratuitous: number, responses = 0): Promise<Record<string, number>> {
     const key = (name: string) => `metallb_layer2_${name}{ip="${ip}"}`
-    const line = await until(`${gratuitous} packets counted`, () => {
+    const line = await waitFor(() => {
       node.send({ do: 'metrics' })
       const latest = node.lines.filter(({ metrics }) => metrics !== undefined).at(-1)?.metrics as Record<string, number>
       const count = (name: string) => latest?.[key(name)] ?? 0
       return count('gratuitous_sent') >= gratuitous && count('responses_sent') >= responses && latest
-    })
+    }, `${gratuitous} packets counted`)
     const names = ['requests_received', 'responses_sent', 'gratuitous_sent']
     return Object.fromEntries(names.map(name => [name, line[key(name)]!]))
   }
@@ -73,7 +74,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
         .filter(({ operation }) => operation === REQUEST)
         .map(({ senderIp }) => formatAddress(senderIp))
         .filter(ip => ip.startsWith('10.78.'))
-    await until('the first announcements', () => announced().length >= addresses.length)
+    await waitFor(() => announced().length >= addresses.length, 'the first announcements')
     assert.equal(new Set(announced().slice(0, addresses.length)).size, addresses.length)
   })
 
@@ -83,7 +84,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     await a.update()
     client.clear()
     await b.update(['10.77.0.250', 'all'])
-    await until('gratuitous ARP of the new owner', () => client.gratuitous('10.77.0.250').length >= 2)
+    await waitFor(() => client.gratuitous('10.77.0.250').length >= 2, 'gratuitous ARP of the new owner')
     assert.equal(await client.resolve('10.77.0.250'), b.mac())
     assert.ok(!client.answers('10.77.0.250').includes(a.mac()))
     await b.update()
@@ -109,12 +110,12 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     client.clear()
     a.setLink('eth0', 'up')
     await a.logged('createARPResponder', from)
-    await until('an announcement', () => client.gratuitous('10.77.0.240').includes(a.mac()))
+    await waitFor(() => client.gratuitous('10.77.0.240').includes(a.mac()), 'an announcement')
     assert.equal(await client.resolve('10.77.0.240'), a.mac())
 
     const mac = '02:42:0a:4d:00:99' as Mac
     a.setLink('eth0', 'address', mac)
-    await until('an announcement', () => client.gratuitous('10.77.0.240').includes(mac))
+    await waitFor(() => client.gratuitous('10.77.0.240').includes(mac), 'an announcement')
     assert.equal(await client.resolve('10.77.0.240'), mac)
   })
 
@@ -149,12 +150,12 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     const threads = () =>
       readdirSync(`/proc/${pid}/task`).map(id => readFileSync(`/proc/${pid}/task/${id}/stat`, 'utf8'))
     a.child.kill('SIGSTOP')
-    await until('every thread has stopped', () => threads().every(line => line.split(') ')[1]?.startsWith('T')))
+    await waitFor(() => threads().every(line => line.split(') ')[1]?.startsWith('T')), 'every thread to stop')
     client.clear()
     const before = backlogDrops()
     for (let asked = 0; asked < 10_000; asked++) client.sendRequest('10.77.0.240')
     a.child.kill('SIGCONT')
-    await until('all answers', () => client.answers('10.77.0.240').length + backlogDrops() - before >= 10_000)
+    await waitFor(() => client.answers('10.77.0.240').length + backlogDrops() - before >= 10_000, 'all answers')
   })
 
   test('gratuitous ARP of another host for an announced address is reported once per second with a count', async () => {
@@ -167,11 +168,11 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     const { claim } = await a.line(line => line.claim !== undefined)
     assert.deepEqual(claim, { ip: '10.77.0.240', mac: senderMac, interface: 'eth0', count: 1 })
     let more = 0
-    await until('the claims of the next second', () => {
+    await waitFor(() => {
       if (reports().length === 1) claimAddress()
       more++
       return reports()[1]
-    })
+    }, 'the claims of the next second')
     assert.ok(reports()[1]!.count > 9 && reports()[1]!.count <= 9 + more, `${reports()[1]!.count} of ${9 + more}`)
   })
 

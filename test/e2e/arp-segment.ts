@@ -8,12 +8,12 @@ import { fileURLToPath } from 'node:url'
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/sockets/packet-socket.ts'
 import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { type ArpPacket, decodeArp, encodeArp, REQUEST } from '../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../../src/protocols/ethernet/index.ts'
 import { enterFreshNetwork } from '../contract/fresh-network.ts'
 import type { Command } from './arp-node.ts'
 
-const GIVE_UP_MS = 30_000
 /** `npm run test:kernel` runs both files as bundles. */
 const PROGRAM = fileURLToPath(new URL(`./arp-node${extname(import.meta.url)}`, import.meta.url))
 export const BRIDGE = `l2e${process.pid}br`
@@ -115,20 +115,11 @@ export class Node {
 
   /** Waits for the first output line from index `from` on that matches. */
   line(matches: (line: Record<string, unknown>) => boolean, from = 0): Promise<Record<string, unknown>> {
-    return until(`a line of ${this.namespace}`, () => this.lines.slice(from).find(matches))
+    return waitFor(() => this.lines.slice(from).find(matches), `a line of ${this.namespace}`)
   }
 
   logged(event: string, from = 0): Promise<Record<string, unknown>> {
     return this.line(line => (line.fields as { event?: string } | undefined)?.event === event, from)
-  }
-}
-
-export async function until<T>(what: string, condition: () => T | undefined | false): Promise<T> {
-  for (const end = performance.now() + GIVE_UP_MS; ; ) {
-    const found = condition()
-    if (found !== undefined && found !== false) return found
-    if (performance.now() > end) throw new Error(`timed out after ${GIVE_UP_MS} ms waiting for ${what}`)
-    await new Promise(resolve => setTimeout(resolve, 2))
   }
 }
 
@@ -200,9 +191,9 @@ export class Client {
 
   /** The same, without discarding earlier packets. */
   resolveMore(text: string): Promise<Mac> {
-    return until(`a reply for ${text}`, () => {
+    return waitFor(() => {
       this.sendRequest(text)
       return this.answers(text)[0]
-    })
+    }, `a reply for ${text}`)
   }
 }

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Mac } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
 import { whyNoRoot } from '../skip.ts'
 import type { TestLink } from './arp-node.ts'
-import { BRIDGE, buildSegment, Client, ip, Node, tearDown, until } from './arp-segment.ts'
+import { BRIDGE, buildSegment, Client, ip, Node, tearDown } from './arp-segment.ts'
 import { NdpClient } from './ndp-client.ts'
 
 const IPV4 = '10.77.0.240'
@@ -46,9 +47,9 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
 
   /** Waits until ARP and NDP announce the addresses with this MAC, and checks the replies to requests. */
   async function announcesWith(mac: Mac, ipv4 = IPV4, ipv6 = IPV6): Promise<void> {
-    await until(`gratuitous ARP with ${mac}`, () => client.gratuitous(ipv4).includes(mac))
+    await waitFor(() => client.gratuitous(ipv4).includes(mac), `gratuitous ARP with ${mac}`)
     const isAnnounced = () => ndp.advertised(ipv6).some(message => !message.solicited && message.mac === mac)
-    await until(`unsolicited neighbor advertisements with ${mac}`, isAnnounced)
+    await waitFor(isAnnounced, `unsolicited neighbor advertisements with ${mac}`)
     assert.equal(await client.resolve(ipv4), mac)
     assert.equal((await ndp.resolve(ipv6)).mac, mac)
   }
@@ -83,7 +84,7 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     await node.update(...TABLE, [LAST, 'all'])
     // After the last round, the announcements of the other addresses are over too.
     for (const rounds of [1, ROUNDS_MS.length])
-      await until(`round ${rounds} of ${LAST}`, () => client.gratuitous(LAST).length >= 2 * rounds)
+      await waitFor(() => client.gratuitous(LAST).length >= 2 * rounds, `round ${rounds} of ${LAST}`)
     const from = clearReceived()
     ip('-n', BRIDGE, 'link set port-a down')
     await known('eth0', ({ up, carrier }) => up && !carrier, from)
@@ -125,11 +126,11 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     rename('lan', 'eth0')
     await known('eth0', () => true, back)
     clearReceived()
-    await until('replies for the addresses that are announced on all interfaces', () => {
+    await waitFor(() => {
       for (const address of [IPV4_OF_LAN, IPV4]) client.sendRequest(address)
       for (const address of [IPV6_OF_LAN, IPV6]) ndp.solicit(address)
       return client.answers(IPV4).length > 0 && ndp.advertised(IPV6).length > 0
-    })
+    }, 'replies for the addresses that are announced on all interfaces')
     assert.deepEqual([...client.answers(IPV4_OF_LAN), ...ndp.advertised(IPV6_OF_LAN)], [])
   })
 
@@ -142,14 +143,14 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     clearReceived()
     address('add fe80::a/64 nodad')
     const isAnnounced = () => ndp.advertised(IPV6).some(message => !message.solicited && message.from === 'fe80::a')
-    await until('an announcement from fe80::a', isAnnounced)
+    await waitFor(isAnnounced, 'an announcement from fe80::a')
     assert.equal((await ndp.resolve(IPV6)).from, 'fe80::a')
     address('add fe80::b/64 nodad')
     address('del fe80::a/64')
-    await until('a reply from fe80::b', () => {
+    await waitFor(() => {
       ndp.solicit(IPV6)
       return ndp.advertised(IPV6).some(({ from }) => from === 'fe80::b')
-    })
+    }, 'a reply from fe80::b')
     assert.equal((await ndp.resolve(IPV6)).from, 'fe80::b')
   })
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { crds } from '../../src/api/crds.ts'
 import { type ApiServer, startApiServer } from '../../src/lab/apiserver/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { Kubectl, kubectlMissing } from './kubectl.ts'
 
 describe('kubectl', { skip: kubectlMissing() }, () => {
@@ -196,7 +197,7 @@ describe('kubectl', { skip: kubectlMissing() }, () => {
     await kubectl.apply(service('held'))
     await kubectl.run('patch', 'svc', 'held', '--type=merge', '-p', '{"metadata":{"finalizers":["example.com/hold"]}}')
     const deletion = kubectl.run('delete', 'svc', 'held')
-    await until(
+    await waitFor(
       async () => (await kubectl.run('get', 'svc', 'held', '-o', 'jsonpath={.metadata.deletionTimestamp}')) !== '',
     )
     await kubectl.run('patch', 'svc', 'held', '--type=merge', '-p', '{"metadata":{"finalizers":null}}')
@@ -308,9 +309,4 @@ function pod(name: string) {
 
 function pool(spec: Record<string, unknown>, name = 'pool') {
   return { apiVersion: 'metallb.io/v1beta1', kind: 'IPAddressPool', metadata: { name, namespace: 'default' }, spec }
-}
-
-async function until(holds: () => Promise<boolean>): Promise<void> {
-  const deadline = Date.now() + 20_000
-  while (!(await holds())) if (Date.now() > deadline) throw new Error('the condition did not come true within 20 s')
 }

@@ -3,6 +3,7 @@
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_IPV6, encodeFrame, linkLocal } from '../../src/protocols/ethernet/index.ts'
 import {
   type Advertisement,
@@ -13,7 +14,6 @@ import {
   solicitedNode,
   textOf,
 } from '../../src/protocols/ndp/index.ts'
-import { until } from './arp-segment.ts'
 
 export interface Advertised {
   /** The link-local source address. */
@@ -37,13 +37,13 @@ export class NdpClient {
 
   /** Resolves when eth0 has its link-local address. */
   static open(): Promise<NdpClient> {
-    return until('the link-local address of the client', () => {
+    return waitFor(() => {
       const reader = new NetlinkReader()
       const eth0 = reader.current().find(({ name }) => name === 'eth0')!
       reader.close()
       const own = linkLocal(eth0)
       return own && new NdpClient(eth0.index, eth0.mac!, own.value)
-    })
+    }, 'the link-local address of the client')
   }
 
   solicit(text: string): void {
@@ -74,10 +74,10 @@ export class NdpClient {
   /** Repeats solicitations until a solicited advertisement arrives. */
   resolve(text: string): Promise<Advertised> {
     this.clear()
-    return until(`a reply for ${text}`, () => {
+    return waitFor(() => {
       this.solicit(text)
       return this.advertised(text).find(({ solicited }) => solicited)
-    })
+    }, `a reply for ${text}`)
   }
 
   close(): void {

@@ -6,11 +6,12 @@ import { after, before, describe, test } from 'node:test'
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
 import { macFromBytes, parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_IPV6, encodeFrame, linkLocal } from '../../src/protocols/ethernet/index.ts'
 import { encodePacket, type NdpMessage, type Received, readFrame, textOf } from '../../src/protocols/ndp/index.ts'
 import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
 import { whyNoRoot } from '../skip.ts'
-import { buildSegment, ip, Node, tearDown, until } from './arp-segment.ts'
+import { buildSegment, ip, Node, tearDown } from './arp-segment.ts'
 
 const VIP = '2001:db8::f'
 
@@ -23,13 +24,13 @@ describe('the NDP responder', { skip: whyNoRoot() ?? false }, () => {
   before(async () => {
     buildSegment()
     ip('addr add 2001:db8::35/64 dev eth0 nodad')
-    client = await until('the link-local address of the client', () => {
+    client = await waitFor(() => {
       const reader = new NetlinkReader()
       const eth0 = reader.current().find(({ name }) => name === 'eth0')!
       reader.close()
       const address = linkLocal(eth0)
       return address && { index: eth0.index, mac: eth0.mac!, linkLocal: address.value }
-    })
+    }, 'the link-local address of the client')
     socket = new NdpSocket(client.index)
     node = await Node.start('a')
     await node.logged('createNDPResponder')
@@ -59,10 +60,10 @@ describe('the NDP responder', { skip: whyNoRoot() ?? false }, () => {
   async function resolve(to: string): Promise<string> {
     const datagram = createSocket('udp6')
     datagram.send('hello', 9, to)
-    const mac = await until(`a neighbor entry for ${to}`, () => {
+    const mac = await waitFor(() => {
       const out = execFileSync('ip', ['-6', '-j', 'neigh', 'show', to, 'dev', 'eth0'], { encoding: 'utf8' })
       return (JSON.parse(out) as { lladdr?: string }[])[0]?.lladdr
-    })
+    }, `a neighbor entry for ${to}`)
     datagram.close()
     return mac
   }
@@ -72,7 +73,7 @@ describe('the NDP responder', { skip: whyNoRoot() ?? false }, () => {
 
   test('a new address is announced to all nodes in all rounds', async () => {
     await node.update([VIP, 'all'])
-    await until('all rounds', () => advertisements(VIP).length >= ROUNDS_MS.length)
+    await waitFor(() => advertisements(VIP).length >= ROUNDS_MS.length, 'all rounds')
     assert.deepEqual(advertisements(VIP), Array(ROUNDS_MS.length).fill('O to ff02::1'))
   })
 
@@ -86,15 +87,15 @@ describe('the NDP responder', { skip: whyNoRoot() ?? false }, () => {
     const payload = encodePacket({ source: client.linkLocal, destination: message.target, message })
     const source = macFromBytes(Uint8Array.from(client.mac.split(':'), part => Number.parseInt(part, 16)))
     socket.send(encodeFrame({ destination: node.mac(), source, etherType: ETHERTYPE_IPV6, payload }))
-    await until('a reply', () => advertisements(VIP).includes(`SO to ${textOf(client.linkLocal)}`))
+    await waitFor(() => advertisements(VIP).includes(`SO to ${textOf(client.linkLocal)}`), 'a reply')
   })
 
   test('duplicate address detection of another host fails', async () => {
     ip(`addr add ${VIP}/64 dev eth0`)
-    await until('duplicate address detection to fail', () => {
+    await waitFor(() => {
       const shown = execFileSync('ip', ['-6', 'addr', 'show', 'dev', 'eth0'], { encoding: 'utf8' })
       return /2001:db8::f\/64 .*dadfailed/.test(shown)
-    })
+    }, 'duplicate address detection to fail')
     ip(`addr del ${VIP}/64 dev eth0`)
   })
 

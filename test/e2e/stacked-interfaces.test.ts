@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Mac } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { kernelLacks, whyNoRoot } from '../skip.ts'
-import { BRIDGE, buildSegment, Client, ip, Node, tearDown, until } from './arp-segment.ts'
+import { BRIDGE, buildSegment, Client, ip, Node, tearDown } from './arp-segment.ts'
 
 const ALL = '10.77.0.240'
 /** Announced only on the lower interface, and only on the upper one. */
@@ -68,14 +69,14 @@ describe('stacked interfaces', { skip: whyNoRoot() ?? false }, () => {
     const [ready, behind, last] = MARKS
     const all = (mark: string) => () => responders.every(mac => asking.answers(mark).includes(mac))
     asking.clear()
-    await until('replies from all responders', () => {
+    await waitFor(() => {
       asking.sendRequest(ready)
       return all(ready)()
-    })
+    }, 'replies from all responders')
     for (const address of [ALL, LOWER, UPPER, behind]) asking.sendRequest(address)
-    await until('replies to the last request', all(behind))
+    await waitFor(all(behind), 'replies to the last request')
     asking.sendRequest(last) // an unexpected late reply to the earlier requests arrives before the reply to this one
-    await until('replies to the final request', all(last))
+    await waitFor(all(last), 'replies to the final request')
     const of = (address: string) => asking.answers(address).sort()
     return { all: of(ALL), lower: of(LOWER), upper: of(UPPER) }
   }

@@ -1,7 +1,9 @@
 /** Addresses that a node announces by layer 2, and that clients do not find. */
+
+import { until } from '../cluster/until.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
-import { arpAnswers, atOnce, newClientFails, until } from './symptoms.ts'
+import { arpAnswers, atOnce, newClientFails } from './symptoms.ts'
 
 /** Frames that the LAN loses, by a condition of nftables. */
 const lose = (scene: Scene, condition: string) =>

@@ -1,18 +1,9 @@
-/** How a fault shows, to a client, the router or kubectl. None of these asks `diagnose`. */
-import { setTimeout as sleep } from 'node:timers/promises'
-import { waitFor } from '../../src/lab/index.ts'
+import { until } from '../cluster/until.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { type Scene, SERVICES } from './scene.ts'
 
 /** Resolves when it shows. `service` is the one that suffers. */
 export type Symptom = (scene: Scene, service: string) => Promise<unknown>
-
-/** Each look starts a program. */
-const POLL_MS = 300
-
-export function until(condition: () => Promise<boolean>, what: string): Promise<unknown> {
-  return waitFor(async () => (await condition()) || (await sleep(POLL_MS, false)), what)
-}
 
 export function inTurn(...symptoms: readonly Symptom[]): Symptom {
   return async (scene, service) => {

@@ -4,10 +4,11 @@ import { LinuxLiveness } from '../../src/adapters/linux/index.ts'
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { type LivenessChange, silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { whyNoRoot } from '../skip.ts'
-import { addNamespace, becomeNode, cable, ip, router, tearDown, until } from './bfd-segment.ts'
+import { addNamespace, becomeNode, cable, ip, router, tearDown } from './bfd-segment.ts'
 import { RELEASES } from './frr-releases.ts'
 
 const skip = whyNoRoot() ?? false
@@ -53,13 +54,13 @@ for (const [index, [release, root]] of RELEASES.entries())
     const states = () =>
       changes.filter(({ state, before: was }) => state === 'up' || was === 'up').map(one => one.state)
     const returned = () => liveness.sessions()[0]?.echoInput ?? 0
-    await until('echo packets to come back', () => returned() > 20)
+    await waitFor(() => returned() > 20, 'echo packets to come back')
     ip('link del eth0')
-    await until('the session to end', () => states().at(-1) === 'down')
+    await waitFor(() => states().at(-1) === 'down', 'the session to end')
     cable('eth0', near, 1)
-    await until('the session to come back', () => states().at(-1) === 'up')
+    await waitFor(() => states().at(-1) === 'up', 'the session to come back')
     const before = returned()
-    await until('echo packets to come back over the new link', () => returned() > before + 20)
+    await waitFor(() => returned() > before + 20, 'echo packets to come back over the new link')
     watch.close()
     ip('link del eth0')
   })

@@ -2,11 +2,11 @@
 import { type ChildProcess, execFileSync, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { waitFor } from '../../src/lab/wait.ts'
 import { enterFreshNetwork } from '../contract/fresh-network.ts'
 import type { Command, CommandResult } from './command-runner.ts'
 import { inRelease } from './frr-releases.ts'
 
-const GIVE_UP_MS = 30_000
 const made: string[] = []
 
 let runner: ChildProcess | undefined
@@ -103,14 +103,14 @@ export class Frr {
     }
     writeFileSync(`/etc/frr/${namespace}/empty.conf`, '')
     frr.#spawn('zebra')
-    await until('zebra to answer', () => frr.#answers('zebra'))
+    await waitFor(() => frr.#answers('zebra'), 'zebra to answer')
     await frr.startBfdd()
     return frr
   }
 
   async startBfdd(): Promise<void> {
     this.#bfdd = this.#spawn('bfdd')
-    await until('bfdd to answer', () => this.#answers('bfdd'))
+    await waitFor(() => this.#answers('bfdd'), 'bfdd to answer')
   }
 
   /** Kills bfdd with SIGKILL, so its peers get no AdminDown. */
@@ -190,16 +190,4 @@ export async function tearDown(): Promise<void> {
   for (const frr of routers) await frr.stop()
   runner?.disconnect()
   for (const name of made.reverse()) ip('netns del', name)
-}
-
-export async function until<T>(
-  what: string,
-  look: () => Promise<T | undefined | false> | T | undefined | false,
-): Promise<T> {
-  for (const end = performance.now() + GIVE_UP_MS; ; ) {
-    const found = await look()
-    if (found !== undefined && found !== false) return found
-    if (performance.now() > end) throw new Error(`timed out after ${GIVE_UP_MS} ms waiting for ${what}`)
-    await new Promise(resolve => setTimeout(resolve, 5))
-  }
 }

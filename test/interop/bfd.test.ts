@@ -11,12 +11,13 @@ import { systemClock } from '../../src/adapters/system/clock.ts'
 import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import type { BfdProfile } from '../../src/core/config/index.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
+import { waitFor } from '../../src/lab/wait.ts'
 import { type LivenessChange, type LivenessTarget, type LivenessWatch, silent } from '../../src/ports/index.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { whyNoRoot } from '../skip.ts'
 import { underLoad } from './bfd-load.ts'
-import { addNamespace, becomeNode, cable, type Frr, ip, router, tearDown, until } from './bfd-segment.ts'
+import { addNamespace, becomeNode, cable, type Frr, ip, router, tearDown } from './bfd-segment.ts'
 import { capture } from './capture.ts'
 import { RELEASES } from './frr-releases.ts'
 
@@ -76,7 +77,7 @@ class WatchedSession {
   }
 
   reaches(state: LivenessChange['state'], from = 0): Promise<LivenessChange & { at: number }> {
-    return until(`state ${state}`, () => this.changes.slice(from).find(change => change.state === state))
+    return waitFor(() => this.changes.slice(from).find(change => change.state === state), `state ${state}`)
   }
 
   /** The cause of each failure of the session. */
@@ -104,7 +105,7 @@ async function withSession(
   const session = new WatchedSession(setup.target ?? { ...IPV4, multihop: false }, setup.profile)
   try {
     await session.reaches('up')
-    await until('FRR to see it up', async () => (await other.peer(peer.split(' ')[1]!))?.status === 'up')
+    await waitFor(async () => (await other.peer(peer.split(' ')[1]!))?.status === 'up', 'FRR to see it up')
     await body(session, peer, other)
   } finally {
     session.watch.close()
@@ -118,7 +119,7 @@ for (const [release, root] of RELEASES)
 
     test('the session comes up over IPv4, and goes down within the detection time after bfdd was killed', async () => {
       await withSession({}, async session => {
-        await until('the negotiated interval', () => session.status().detectionTimeMs === DETECTION_MS)
+        await waitFor(() => session.status().detectionTimeMs === DETECTION_MS, 'the negotiated interval')
         assert.deepEqual(session.failures, [])
         const killedAt = performance.now()
         await frr.killBfdd()
@@ -146,10 +147,10 @@ for (const [release, root] of RELEASES)
     test('closing a session sends AdminDown to FRR', async () => {
       await withSession({}, async session => {
         session.watch.close()
-        const peer = await until('FRR to see it down', async () => {
+        const peer = await waitFor(async () => {
           const found = await frr.peer('10.77.1.1')
           return found?.status === 'down' && found
-        })
+        }, 'FRR to see it down')
         assert.equal(peer['remote-diagnostic'], 'administratively down')
       })
     })
@@ -157,7 +158,7 @@ for (const [release, root] of RELEASES)
     test('changed intervals are negotiated by a poll sequence while the session stays up', async () => {
       await withSession({}, async session => {
         const untilInterval = (ms: number) =>
-          until(`an interval of ${ms} ms`, () => session.status().transmitIntervalMs === ms)
+          waitFor(() => session.status().transmitIntervalMs === ms, `an interval of ${ms} ms`)
         await untilInterval(50)
         session.watch.change({ ...FAST, transmitIntervalMs: 200, receiveIntervalMs: 120 })
         await untilInterval(200) // an increase is applied when FRR has answered with the final bit
@@ -165,15 +166,15 @@ for (const [release, root] of RELEASES)
         assert.equal(seen['remote-transmit-interval'], 200)
         assert.equal(seen['remote-receive-interval'], 120)
         await frr.configure('profile fast', 'transmit-interval 300')
-        await until('a detection time of 900 ms', () => session.status().detectionTimeMs === 900)
+        await waitFor(() => session.status().detectionTimeMs === 900, 'a detection time of 900 ms')
         const isPoll = 'udp[9] & 0x20'
         const polls = await capture(`src 10.77.1.2 and ${isPoll} != 0`)
         const others = await capture(`src 10.77.1.2 and ${isPoll} == 0`)
         await frr.configure('profile fast', 'transmit-interval 50')
-        await until('a detection time of 360 ms', () => session.status().detectionTimeMs === 360)
-        await until('a poll from FRR', () => polls.lines.length > 0)
+        await waitFor(() => session.status().detectionTimeMs === 360, 'a detection time of 360 ms')
+        await waitFor(() => polls.lines.length > 0, 'a poll from FRR')
         const before = others.lines.length
-        await until('packets without the poll bit', () => others.lines.length > before + 5)
+        await waitFor(() => others.lines.length > before + 5, 'packets without the poll bit')
         for (const one of [polls, others]) one.end()
         assert.deepEqual(session.failures, [])
       })
@@ -182,9 +183,9 @@ for (const [release, root] of RELEASES)
     test('the passive side waits for a packet from FRR', async () => {
       const session = new WatchedSession(IPV4, { ...FAST, passiveMode: true })
       try {
-        const status = await until('the first report', () => liveness.sessions()[0])
+        const status = await waitFor(() => liveness.sessions()[0], 'the first report')
         assert.equal(status.controlOutput, 0)
-        await until('two more reports', () => liveness.sessions()[0] !== status)
+        await waitFor(() => liveness.sessions()[0] !== status, 'two more reports')
         assert.equal(session.status().controlOutput, 0)
         await frr.configure('peer 10.77.1.1', 'profile fast', 'no shutdown')
         await session.reaches('up')
@@ -204,8 +205,8 @@ for (const [release, root] of RELEASES)
       await frr.configure('peer 10.77.1.1', 'profile fast', 'passive-mode', 'no shutdown')
       const session = new WatchedSession(IPV4, { ...FAST, passiveMode: true })
       try {
-        const first = await until('the first report', () => liveness.sessions()[0])
-        await until('two more reports', () => liveness.sessions()[0] !== first)
+        const first = await waitFor(() => liveness.sessions()[0], 'the first report')
+        await waitFor(() => liveness.sessions()[0] !== first, 'two more reports')
         assert.deepEqual([session.status().controlInput, session.status().controlOutput], [0, 0])
         assert.deepEqual(session.changes, [])
         session.watch.change(FAST)
@@ -218,7 +219,7 @@ for (const [release, root] of RELEASES)
 
     test('FRR returns our echo packets', async () => {
       await withSession({ profile: { ...FAST, echoMode: true, echoIntervalMs: 20 } }, async session => {
-        await until('echo packets to come back', () => session.status().echoInput > 20)
+        await waitFor(() => session.status().echoInput > 20, 'echo packets to come back')
         ip('netns exec', frr.namespace, 'sysctl -qw net.ipv4.ip_forward=0') // control packets still arrive
         const down = await session.reaches('down')
         ip('netns exec', frr.namespace, 'sysctl -qw net.ipv4.ip_forward=1')
@@ -234,9 +235,9 @@ for (const [release, root] of RELEASES)
       })
       execFileSync('sysctl', ['-qw', 'net.ipv4.conf.all.forwarding=1'])
       await withSession({ lines: ['echo-mode', 'receive-interval 50', 'transmit-interval 50'] }, async session => {
-        await until(
-          'FRR to count echo packets',
+        await waitFor(
           async () => (await frr.counters('10.77.1.1'))['echo-packet-input'] > 20,
+          'FRR to count echo packets',
         )
         assert.deepEqual(session.failures, [])
       })
@@ -245,7 +246,7 @@ for (const [release, root] of RELEASES)
     test('the session comes up over IPv6', async () => {
       const target = { peer: address('fd77:1::2'), multihop: false }
       await withSession({ target, peer: 'peer fd77:1::1 local-address fd77:1::2' }, async session => {
-        await until('the negotiated interval', () => session.status().detectionTimeMs === DETECTION_MS)
+        await waitFor(() => session.status().detectionTimeMs === DETECTION_MS, 'the negotiated interval')
         assert.deepEqual(session.failures, [])
       })
     })
@@ -268,7 +269,7 @@ for (const [release, root] of RELEASES)
       const target = { peer: address('10.77.2.2'), local: address('10.77.1.1'), multihop: true }
       const peer = 'peer 10.77.1.1 multihop local-address 10.77.2.2'
       await withSession({ target, frr: far, peer }, async session => {
-        await until('the negotiated interval', () => session.status().detectionTimeMs === DETECTION_MS)
+        await waitFor(() => session.status().detectionTimeMs === DETECTION_MS, 'the negotiated interval')
         assert.deepEqual(session.failures, [])
       })
     })
@@ -284,7 +285,7 @@ for (const [release, root] of RELEASES)
       const session = new WatchedSession({ peer: address('10.77.2.2'), local: address('10.77.1.1'), multihop: true })
       try {
         const refused = () => (metrics.series.get('metallb_bfd_packets_discarded_total{reason="TTL"}') ?? 0) > 2
-        await until('packets to be refused', refused)
+        await waitFor(refused, 'packets to be refused')
         assert.deepEqual(session.changes, [])
         session.watch.change({ ...FAST, minimumTtl: 199 })
         await session.reaches('up')
@@ -306,7 +307,7 @@ describe('the BFD thread', options, () => {
       const next = new WatchedSession(IPV4)
       try {
         await next.reaches('up')
-        await until('packets for longer than AdminDown is sent', () => next.status().controlInput > 80)
+        await waitFor(() => next.status().controlInput > 80, 'packets for longer than AdminDown is sent')
         assert.deepEqual(next.failures, [])
       } finally {
         next.watch.close()
@@ -330,7 +331,7 @@ describe('the BFD thread', options, () => {
   // thread.
   test('the session stays up while every core and the main thread are busy for 30 s', async () => {
     await withSession({}, async session => {
-      await until('the negotiated interval', () => session.status().detectionTimeMs === DETECTION_MS)
+      await waitFor(() => session.status().detectionTimeMs === DETECTION_MS, 'the negotiated interval')
       await underLoad(30)
       assert.deepEqual(
         session.changes.filter(({ before: was }) => was === 'up'),
@@ -342,22 +343,23 @@ describe('the BFD thread', options, () => {
 
   test('another daemon on the port is logged, and the session comes up after it has ended', async () => {
     const log = new FakeLog()
-    const other = await until('the port to be free', () => udpOn(3784))
+    const other = await waitFor(() => udpOn(3784), 'the port to be free')
     const second = new LinuxLiveness({ worker: bfdWorkerUrl, log, metrics, clock: systemClock })
     other.unref()
     second.start()
     try {
       await frr.configure('peer 10.77.1.1', 'profile fast', 'no shutdown')
       const watch = second.watch({ ...IPV4, multihop: false }, FAST, () => {})
-      await until('the log line', () =>
-        log.lines.some(({ fields }) => /3784.*another BFD daemon/.test(String(fields.msg))),
+      await waitFor(
+        () => log.lines.some(({ fields }) => /3784.*another BFD daemon/.test(String(fields.msg))),
+        'the log line',
       )
       other.close()
-      await until('up', () => watch.state === 'up')
+      await waitFor(() => watch.state === 'up', 'up')
     } finally {
       await second.stop()
     }
-    await until('FRR to see it down', async () => (await frr.peer('10.77.1.1'))?.status === 'down')
+    await waitFor(async () => (await frr.peer('10.77.1.1'))?.status === 'down', 'FRR to see it down')
     await frr.configure('no peer 10.77.1.1')
   })
 
@@ -372,7 +374,7 @@ describe('the BFD thread', options, () => {
     second.start()
     try {
       const watch = second.watch({ ...IPV4, multihop: false }, FAST, () => {})
-      await until('up', () => watch.state === 'up')
+      await waitFor(() => watch.state === 'up', 'up')
       assert.ok(log.lines.some(({ fields }) => fields.error === 'died on purpose'))
     } finally {
       await second.stop()

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { services } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
+import { waitFor } from '../../lab/wait.ts'
 import type { Clock } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
@@ -40,16 +41,9 @@ async function open(t: TestContext, timing: Partial<ReflectorTiming> = {}, clock
     await api.stop()
   })
   const names = () => reflector.list().map(({ metadata }) => metadata.name)
-  const watching = () => until(() => api.watches.size === 1, 'a watch is open')
+  const watching = () => waitFor(() => api.watches.size === 1, 'a watch is open')
   const count = (pattern: RegExp) => api.requests.filter(line => pattern.test(line)).length
   return { api, context, reflector, changes, names, watching, log, lists: () => count(/limit=100/), count }
-}
-
-async function until(condition: () => boolean, what: string): Promise<void> {
-  for (let tries = 0; !condition(); tries++) {
-    if (tries > 20_000) assert.fail(`never came: ${what}`)
-    await new Promise(resolve => setTimeout(resolve, 1))
-  }
 }
 
 async function started(t: TestContext, timing: Partial<ReflectorTiming> = {}, clock: Clock = systemClock) {
@@ -65,7 +59,7 @@ test('lists the objects, then applies additions, changes and deletions', async t
   api.put('c')
   api.put('a')
   api.remove('b')
-  await until(() => changes.length === 5, 'five changes')
+  await waitFor(() => changes.length === 5, 'five changes')
   assert.deepEqual(changes, ['added a', 'added b', 'added c', 'updated a', 'deleted b'])
   assert.deepEqual(names(), ['a', 'c'])
   assert.equal(reflector.get({ namespace: 'default', name: 'b' }), undefined)
@@ -211,11 +205,11 @@ for (const [name, disturb, { relisted }] of disturbances)
     await disturb(api)
     api.put('missed')
     api.remove('a')
-    await until(() => names().join() === 'b,missed', 'b and missed')
-    await until(() => api.watches.size === 1 && !api.watches.has(before!), 'another watch')
+    await waitFor(() => names().join() === 'b,missed', 'b and missed')
+    await waitFor(() => api.watches.size === 1 && !api.watches.has(before!), 'another watch')
     await watching()
     api.put('later')
-    await until(() => names().includes('later'), 'later')
+    await waitFor(() => names().includes('later'), 'later')
     assert.deepEqual(changes, ['added a', 'added b', ...changes.slice(2)])
     assert.deepEqual(changes.slice(2).sort(), ['added later', 'added missed', 'deleted a'])
     assert.equal(lists(), relisted ? 2 : 1)
@@ -229,7 +223,7 @@ test('if the history was compacted during an interruption, a new list finds dele
   api.compact()
   api.put('d')
   await api.start()
-  await until(() => names().join() === 'b,c,d', 'b, c and d')
+  await waitFor(() => names().join() === 'b,c,d', 'b, c and d')
   assert.deepEqual(changes.slice(2), ['deleted a', 'added c', 'added d'])
 })
 
@@ -239,7 +233,7 @@ test('a server that returns with older data is listed again, even if it accepts 
   api.restore(5)
   api.put('restored')
   await api.start()
-  await until(() => names().join() === 'restored', 'restored')
+  await waitFor(() => names().join() === 'restored', 'restored')
   assert.deepEqual(changes.slice(2), ['deleted a', 'deleted b', 'added restored'])
   assert.equal(lists(), 2)
 })
@@ -248,8 +242,8 @@ test('an event older than the last one leads to a list', async t => {
   const { api, names, lists } = await started(t)
   api.version = 7
   api.put('x')
-  await until(() => names().includes('x'), 'x')
-  await until(() => lists() === 2, 'a second list')
+  await waitFor(() => names().includes('x'), 'x')
+  await waitFor(() => lists() === 2, 'a second list')
 })
 
 test('an object that was deleted and created again during an interruption counts as deleted and added', async t => {
@@ -259,7 +253,7 @@ test('an object that was deleted and created again during an interruption counts
   api.put('a')
   api.compact()
   await api.start()
-  await until(() => changes.length === 4, 'four changes')
+  await waitFor(() => changes.length === 4, 'four changes')
   assert.deepEqual(changes.slice(2), ['deleted a', 'added a'])
 })
 
@@ -270,7 +264,7 @@ test('events are complete even if their bytes arrive one at a time', async t => 
     api.send(Uint8Array.of(byte))
     await new Promise(resolve => setImmediate(resolve))
   }
-  await until(() => reflector.get({ namespace: 'default', name: 'é' }) !== undefined, 'é')
+  await waitFor(() => reflector.get({ namespace: 'default', name: 'é' }) !== undefined, 'é')
   assert.equal(reflector.get({ namespace: 'default', name: 'é' })?.metadata.labels?.a, '漢字🚀')
 })
 
@@ -280,19 +274,19 @@ test('bookmarks update the version, and keep a watch without changes open', asyn
   for (let beat = 0; beat < 12; beat++) {
     api.version += 1
     api.bookmark()
-    await until(() => reflector.status().resourceVersion === String(api.version), 'the version of the bookmark')
+    await waitFor(() => reflector.status().resourceVersion === String(api.version), 'the version of the bookmark')
     clock.advance(50_000)
   }
   api.put('c')
-  await until(() => reflector.list().length === 3, 'c, on the watch of the beginning')
+  await waitFor(() => reflector.list().length === 3, 'c, on the watch of the beginning')
   assert.equal(count(/watch=true/), 1)
 })
 
 test('a watch without data is no failure: it is opened again, and continues from its last version', async t => {
   const { api, names, lists, count, log } = await started(t, { idleMs: 40 })
-  await until(() => count(/watch=true/) >= 3, 'three watches')
+  await waitFor(() => count(/watch=true/) >= 3, 'three watches')
   api.put('c')
-  await until(() => names().includes('c'), 'c')
+  await waitFor(() => names().includes('c'), 'c')
   assert.equal(lists(), 1)
   assert.deepEqual(log.lines, [])
 })
@@ -301,7 +295,7 @@ test('a watch without data from a server that no longer answers is a failure', a
   const clock = new FakeClock()
   const { api, reflector, log } = await started(t, {}, clock)
   api.once('any', () => {})
-  await until(() => {
+  await waitFor(() => {
     clock.advance(1000)
     return reflector.isBehind
   }, 'the failure')
@@ -312,7 +306,7 @@ test('a version that the server has forgotten is no failure', async t => {
   const { api, lists, log, watching } = await started(t)
   api.once('watch', (_request, response) => answer(response, 410, status(410, 'Expired', 'too old')))
   api.endWatches()
-  await until(() => lists() === 2, 'the second list')
+  await waitFor(() => lists() === 2, 'the second list')
   await watching()
   const levels = log.lines.map(({ level }) => level)
   assert.deepEqual(levels, ['debug'])
@@ -389,12 +383,12 @@ test('delays grow even if the server takes long to refuse', async t => {
   for (let times = 0; times < 2; times++) api.once('watch', refuse)
   const reflector = new Reflector({ ...real, clock }, type, { timing: { backoffMs } })
   reflector.start()
-  await until(() => api.watches.size === 1, 'a watch is open')
+  await waitFor(() => api.watches.size === 1, 'a watch is open')
   api.put('c')
-  await until(() => reflector.list().length === 3, 'c, so that the reflector knows of its watch')
+  await waitFor(() => reflector.list().length === 3, 'c, so that the reflector knows of its watch')
   clock.advance(2_000)
   api.resetWatches()
-  await until(() => pauses.length === 5, 'five pauses')
+  await waitFor(() => pauses.length === 5, 'five pauses')
   await reflector.stop()
   assert.deepEqual(pauses, [1, 2, 3, 4, 1])
 })
@@ -404,7 +398,7 @@ test('after stop there are no notifications and no requests', async t => {
   await reflector.stop()
   const requests = api.requests.length
   api.put('c')
-  await until(() => api.watches.size === 0, 'the watch is closed')
+  await waitFor(() => api.watches.size === 0, 'the watch is closed')
   assert.equal(changes.length, 2)
   assert.equal(api.requests.length, requests)
 })
@@ -415,7 +409,7 @@ test('a listener that throws does not affect others', async t => {
     throw new Error('listener')
   })
   api.put('c')
-  await until(() => names().includes('c'), 'c')
+  await waitFor(() => names().includes('c'), 'c')
   assert.equal(log.lines.filter(({ fields }) => fields.msg === 'listener failed').length, 3)
 })
 
@@ -447,10 +441,10 @@ test('without the permission to watch it lists from time to time, and logs that 
   forbidWatches(api)
   reflector.start()
   const logged = () => log.lines.filter(({ fields }) => /listing periodically/.test(String(fields.msg))).length
-  await until(() => logged() > 0, 'the permission counts as missing')
+  await waitFor(() => logged() > 0, 'the permission counts as missing')
   const before = log.lines.length
   api.put('c')
-  await until(() => changes.includes('added c'), 'the change was polled')
+  await waitFor(() => changes.includes('added c'), 'the change was polled')
   assert.deepEqual([logged(), log.lines.length], [1, before])
 })
 
@@ -462,7 +456,7 @@ for (const allowed of [true, false])
     reflector.start()
     await watching()
     api.put('c')
-    await until(() => changes.includes('added c'), 'the change was seen')
+    await waitFor(() => changes.includes('added c'), 'the change was seen')
   })
 
 test('a reopened watch is behind until it has the changes that the stalled one did not deliver', async t => {
@@ -472,7 +466,7 @@ test('a reopened watch is behind until it has the changes that the stalled one d
   api.put('d')
   reflector.reopen()
   assert.equal(reflector.isBehind, true)
-  await until(() => !reflector.isBehind, 'the missed changes')
+  await waitFor(() => !reflector.isBehind, 'the missed changes')
   assert.deepEqual([names(), lists(), log.lines], [['a', 'b', 'c', 'd'], 1, []])
 })
 
@@ -481,26 +475,26 @@ test('a reopened watch that missed nothing is current when it stays quiet', asyn
   api.version += 10 // changes of other kinds
   reflector.reopen()
   assert.equal(reflector.isBehind, true)
-  await until(() => !reflector.isBehind, 'the end of the wait')
+  await waitFor(() => !reflector.isBehind, 'the end of the wait')
 })
 
 test('reopening ends the delay after a failure', async t => {
   const { api, reflector, names } = await started(t, { backoffMs: () => 3_600_000 })
   api.resetWatches()
-  await until(() => reflector.isBehind, 'the failure')
+  await waitFor(() => reflector.isBehind, 'the failure')
   api.put('c')
   reflector.reopen()
-  await until(() => names().includes('c'), 'the missed change')
+  await waitFor(() => names().includes('c'), 'the missed change')
 })
 
 test('a watch that ran for its whole time continues without a request for the version', async t => {
   const clock = new FakeClock()
   const { api, names, count } = await started(t, {}, clock)
   api.put('c')
-  await until(() => names().includes('c'), 'c, so that the reflector knows of its watch')
+  await waitFor(() => names().includes('c'), 'c, so that the reflector knows of its watch')
   clock.advance(1000 * Number(/timeoutSeconds=(\d+)/.exec(api.requests.at(-1)!)![1]))
   api.endWatches()
-  await until(() => count(/watch=true/) === 2, 'the second watch')
+  await waitFor(() => count(/watch=true/) === 2, 'the second watch')
   assert.equal(api.requests.length, 3)
 })
 
@@ -524,7 +518,7 @@ const LIST_END = lineOf('BOOKMARK', {
 test('a streamed list has its objects in any order, and goes on as a watch in the same request', async t => {
   const lines = added('x', '9') + added('y', '3') + LIST_END + added('z', '21')
   const { api, names } = await streaming(t, (_request, response) => response.write(lines))
-  await until(() => names().join() === 'x,y,z', 'x, y and z')
+  await waitFor(() => names().join() === 'x,y,z', 'x, y and z')
   assert.equal(api.requests.length, 1)
   assert.match(api.requests[0]!, /sendInitialEvents=true.*fieldSelector=spec.type/)
 })

@@ -2,12 +2,13 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configure } from '../../cluster/cluster.ts'
+import { until } from '../../cluster/until.ts'
 import { Bird } from '../../interop/bird.ts'
 import { CONFIGURATION, NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { resource } from '../objects.ts'
 import { all, type Scene, type Undo } from '../scene.ts'
-import { bfdSessionsUp, inTurn, paths, requestFails, type Symptom, sessionsUp, until } from '../symptoms.ts'
+import { bfdSessionsUp, inTurn, paths, requestFails, type Symptom, sessionsUp } from '../symptoms.ts'
 import { createUnchecked, setField } from './scene.ts'
 
 function translateClient(scene: Scene, hook: string, action: string): Promise<Undo> {

@@ -4,10 +4,11 @@
 import { netnsOf, run } from '../../../src/lab/index.ts'
 import { configure, dir, kubectl, owner, plan, rolledOut, webServers } from '../../cluster/cluster.ts'
 import { BUSYBOX_IMAGE } from '../../cluster/setup/components.ts'
+import { until } from '../../cluster/until.ts'
 import { CONFIGURATION } from '../configuration.ts'
 import { document, service } from '../objects.ts'
 import { all, Scene, type Undo } from '../scene.ts'
-import { kubectlShows, type Symptom, until } from '../symptoms.ts'
+import { kubectlShows, type Symptom } from '../symptoms.ts'
 
 /** MetalLB must be installed. */
 export async function buildClusterScene(): Promise<Scene> {
