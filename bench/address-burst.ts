@@ -1,6 +1,6 @@
 // Measures the time to answer ARP requests while thousands of addresses are added to an interface of the node and
 // removed again. kube-proxy does that in IPVS mode: it adds the addresses of all Services to kube-ipvs0. The client
-// sends one request at a time. Target: every answer within 100 ms. Needs root. Run: node bench/address-burst.ts
+// sends one request at a time. Target: every answer within 100 ms. Needs root. Run: npm run bench -- address-burst
 // [ADDRESSES, 20000]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,5 +1,5 @@
 // Measures the allocator: assigning all addresses of a /16, refusing Services when the pool is full, restoring
-// assignments after a restart, and serving waiting Services. Run: node bench/allocator.ts
+// assignments after a restart, and serving waiting Services. Run: npm run bench -- allocator
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { Allocator, reconcileService, restoreAllocations } from '../src/core/allocator/index.ts'

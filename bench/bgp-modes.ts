@@ -2,7 +2,7 @@
 // and a router with BIRD, which uses a route as soon as it has it. The Service has an address and loses it, again and
 // again; the time begins when the API server is asked for that. In frr-k8s mode the FRRConfiguration tells the
 // speaker's part from that of frr-k8s. Targets: FRR mode under 300 ms (p50); in frr-k8s mode the speaker takes no
-// longer than in native mode. Needs root, FRR, BIRD and frr-k8s. Run: node bench/bgp-modes.ts [CHANGES [MODE …]]
+// longer than in native mode. Needs root, FRR, BIRD and frr-k8s. Run: npm run bench -- bgp-modes [CHANGES [MODE …]]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'

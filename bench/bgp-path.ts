@@ -2,7 +2,7 @@
 // router with FRR or BIRD. The link of a node is cut. The time begins when the switch's kernel reports that. Measured
 // are: - the time until the node's route is removed from the router's kernel. Target: 150 ms. - the same time from the
 // node's last BFD packet. 150 ms of it are the detection time, the rest is the router's processing. - the time until
-// the client sent the last request that was lost. Needs root, FRR and BIRD. Run: node bench/bgp-path.ts [RUNS]
+// the client sent the last request that was lost. Needs root, FRR and BIRD. Run: npm run bench -- bgp-path [RUNS]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { table } from '../src/adapters/system/terminal.ts'

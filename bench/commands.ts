@@ -1,6 +1,6 @@
 // Measures `metallbctl status`, `get` and `explain ADDRESS`, from the start of the built program to its end. The API
 // server only sends objects that it has in memory, and its time is included.
-// Run: npm run build && node bench/commands.ts [SERVICES, 10000]
+// Run: npm run bench -- commands [SERVICES, 10000]
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'

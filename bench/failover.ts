@@ -1,7 +1,7 @@
 // Counts the requests that fail when a node fails, and measures the time until the last one. A client sends requests to
 // all addresses in turn, in a lab with a Pod on every node. Needs root, and keepalived for the comparison.
 // It also counts how many of 100 open connections break, behind a router that repeats ARP every second.
-// Run: node bench/failover.ts [--runs=10] [--scenario=kill] [--nodes=3,10] …
+// Run: npm run bench -- failover [--runs=10] [--scenario=kill] [--nodes=3,10] …
 //
 // --scenario   kill      the links of the node are cut, and all its processes get SIGKILL
 //              carrier   the service interface of the node loses its carrier

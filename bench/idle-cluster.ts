@@ -3,7 +3,7 @@
 // of the speakers, each time from half a minute after the last change. With --upstream, that program then replaces our
 // speakers, and the target is that each of ours has used less CPU time than any of these. Needs root, and the programs
 // that `npm run test:cluster` installs.
-// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM]
+// Run: npm run bench -- idle-cluster [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM]
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { resolve } from 'node:path'

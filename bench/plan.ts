@@ -1,4 +1,4 @@
-// Previews of a change as the page computes them. Run: node bench/plan.ts [NODES, 300] [SERVICES, 10000]
+// Previews of a change as the page computes them. Run: npm run bench -- plan [NODES, 300] [SERVICES, 10000]
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { systemClock } from '../src/adapters/system/clock.ts'
 import { sha256 } from '../src/adapters/system/hash.ts'

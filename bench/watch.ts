@@ -1,5 +1,5 @@
 // Measures list and watch of 10,000 Services of 2 KB: the time, the longest delay of the event loop, and the peak
-// memory. Server and client are separate processes. The client is bundled like the daemons. Run: node bench/watch.ts
+// memory. Server and client are separate processes. The client is bundled like the daemons. Run: npm run bench -- watch
 import { execFileSync, fork } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -16,6 +16,10 @@ export async function launch(name) {
   const isCheckout = existsSync(root + source)
   const program = root + (isCheckout ? source : bundle)
   process.env.METALLBCTL_SCRIPT ??= process.argv[1] // what the user has started (src/apps/cli/own-command.ts)
+  if (isCheckout && !existsSync(`${root}node_modules`)) {
+    console.error(`${name} needs the npm packages of this checkout: run 'npm ci' in ${root}`)
+    process.exit(1)
+  }
   if (!isCheckout || Number(process.versions.node.split('.')[0]) >= 24) {
     process.argv[1] = program
     await import(pathToFileURL(program).href) // as a URL, `C:\…` has an unknown scheme, and a path ends at `#`

@@ -1,5 +1,5 @@
-// What npm runs after it has installed a checkout, and before it packs one: builds dist/. It is JavaScript, because for
-// `npm install --global git+…` it starts in a bare clone, on any Node from 20 on.
+// Builds dist/: for `npm run build`, after npm has installed a checkout, and before it packs one. It is JavaScript,
+// because it may start in a bare clone, on any Node from 20 on.
 import { spawnSync } from 'node:child_process'
 import { existsSync, lstatSync, readdirSync, realpathSync, renameSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ const { env } = process
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global'
 
 if (isGlobal && env._PACOTE_NO_PREPARE_ !== undefined) removeLinkToClone()
-else if (existsSync('node_modules/esbuild')) node('tools/build.ts')
+else if (existsSync('node_modules/esbuild')) node('tools/build.ts', ...process.argv.slice(2))
 else {
   // This brings the pinned Node, and ends by running this script again with it.
   const here = ['--global=false', '--location=project', '--prefix=.']

@@ -9,7 +9,7 @@ CACHE=$HOME/.cache/metallb-tests
 stop() { echo "metallb: $*" >&2; exit 1; }
 as_root() { [ "$(id -u)" = 0 ]; }
 
-# The npm packages of a folder, exactly those of its lock file; again only when that changed.
+# The npm packages of a folder, exactly those of its lock file; again only when that changed: install_locked FOLDER [NPM_FLAG ...]
 install_locked() {
   command -v npm >/dev/null || stop "npm is missing: install Node.js with npm (https://nodejs.org) and run this again"
   local lock="$1/package-lock.json" wanted have
@@ -17,7 +17,7 @@ install_locked() {
   have=$(cat "$1/node_modules/.installed-from" 2>/dev/null || true)
   [ "$wanted" != "$have" ] || return 0
   echo "metallb: installing the npm packages of ${lock#./} (npm ci)"
-  (cd "$1" && npm ci --no-audit --no-fund --loglevel=error) || stop "npm ci failed: see its message above"
+  (cd "$1" && npm ci --no-audit --no-fund --loglevel=error "${@:2}") || stop "npm ci failed: see its message above"
   echo "$wanted" >"$1/node_modules/.installed-from"
 }
 

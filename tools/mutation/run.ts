@@ -1,7 +1,7 @@
 // Puts small faults (mutants) into the code, one at a time, and counts those that a test notices (kills).
 // run.ts [FOLDER_OR_FILE …]
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { PARTS, type Part, REQUIRED_PERCENT } from './parts.ts'
 import { folderScores, type Mutant, percentKilled, readMutants, scoreLine, survivors } from './report.ts'
@@ -9,18 +9,6 @@ import { folderScores, type Mutant, percentKilled, readMutants, scoreLine, survi
 const TOOL = 'tools/mutation'
 const STRYKER = `${TOOL}/node_modules/@stryker-mutator/core`
 const OUTPUT = 'build/mutation'
-
-function runOrExit(command: string, args: string[]): void {
-  if (spawnSync(command, args, { stdio: 'inherit' }).status !== 0) process.exit(1)
-}
-
-function installStryker(): void {
-  const manifest = (folder: string) => JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'))
-  const version = manifest(TOOL).dependencies['@stryker-mutator/core']
-  if (existsSync(STRYKER) && manifest(STRYKER).version === version) return
-  console.log(`installing Stryker ${version} into ${TOOL}/node_modules`)
-  runOrExit('npm', ['ci', '--prefix', TOOL, '--ignore-scripts', '--no-audit', '--no-fund'])
-}
 
 function mutate(part: Part, files: readonly string[]): Mutant[] {
   const report = `${OUTPUT}/${part.name}.json`
@@ -43,12 +31,15 @@ function mutate(part: Part, files: readonly string[]): Mutant[] {
     reporters: [process.stdout.isTTY ? 'progress' : 'progress-append-only'],
     tempDirName: `${OUTPUT}/sandbox`,
     cleanTempDir: 'always',
-    ignorePatterns: ['/*', '!/package.json', '!/src', '!/test', '!/deploy', '!/docs', '!/tools'],
+    ignorePatterns: ['/*', '!/package.json', '!/src', '!/test', '!/deploy', '!/docs', '!/examples', '!/tools'],
     disableTypeChecks: false,
   }
   const optionsFile = `${OUTPUT}/${part.name}.options.json`
   writeFileSync(optionsFile, JSON.stringify(options))
-  runOrExit(process.execPath, [`${STRYKER}/bin/stryker.js`, 'run', optionsFile])
+  const { status } = spawnSync(process.execPath, [`${STRYKER}/bin/stryker.js`, 'run', optionsFile], {
+    stdio: 'inherit',
+  })
+  if (status !== 0) process.exit(1)
   return readMutants(report, files)
 }
 
@@ -60,7 +51,6 @@ if (unknown !== undefined) {
   process.exit(2)
 }
 
-installStryker()
 mkdirSync(OUTPUT, { recursive: true })
 const summary: string[] = []
 for (const part of PARTS) {

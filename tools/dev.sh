@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# The npm scripts for developers, apart from tests and benchmarks. Each installs what it needs: dev.sh SCRIPT [ARGUMENTS]
+source "$(dirname "$0")/needs.sh"
+
+prepare_lab() {
+  as_root || stop "this starts a lab in network namespaces: run it as root"
+  install_for_lab
+  node tools/build.ts --if-stale >/dev/null
+}
+
+generate() {
+  [ -f "tools/generate-${1:-}.ts" ] ||
+    stop "name what to generate, one of:" $(basename -s .ts tools/generate-*.ts | cut -d- -f2-)
+  if [ "$1" = manifests ]; then hash helm kubectl 2>/dev/null || install_kubernetes; fi
+  node "tools/generate-$1.ts" "${@:2}"
+}
+
+install_packages
+case $1 in
+  lint) biome check . "${@:2}" ;;
+  format) biome check --write . "${@:2}" ;;
+  typecheck) tsc -b && tsc -p tsconfig.all.json "${@:2}" ;;
+  generate) generate "${@:2}" ;;
+  simulate) exec node test/simulation/run.ts "${@:2}" ;;
+  recording)
+    prepare_lab
+    exec node tools/recording/record.ts
+    ;;
+  screenshots)
+    prepare_lab
+    install_debian chromium=chromium
+    exec node tools/screenshots.ts
+    ;;
+esac

@@ -1,0 +1,42 @@
+# Sourced by the scripts beside it: the programs that each kind of test or benchmark needs.
+# shellcheck shell=bash
+source "$(dirname "${BASH_SOURCE[0]}")/setup.sh"
+
+install_for_lab() {
+  install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
+    ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
+  install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
+}
+
+install_for_long() {
+  install_for_cluster
+  install_release_tools
+  install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
+    prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
+  (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
+  (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
+}
+
+install_for_cluster() {
+  as_root || stop "these tests start containers and network namespaces: run them as root"
+  install_kubernetes
+  install_helm_3
+  install_for_lab
+  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
+  (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
+  (install_registry) || stop "docker-registry could not be unpacked: see the message above"
+  (install_radvd) || stop "radvd could not be unpacked: see the message above"
+  (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
+}
+
+install_for_kernel() {
+  [ "$(uname -sm)" = 'Linux x86_64' ] || stop "the virtual machine runs this machine's programs, so it needs Linux on x86-64"
+  as_root || stop "the virtual machine reads this machine's files as root: run this as root"
+  install_kubernetes
+  install_for_lab
+  install_debian qemu-system-x86_64=qemu-system-x86 modprobe=kmod ipvsadm=ipvsadm runc=runc umoci=umoci \
+    gobgpd=gobgpd bgpctl=openbgpd sysctl=procps
+  (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
+  (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
+  (install_kernel) || stop "the kernel could not be unpacked: see the message above"
+}
