@@ -1,11 +1,13 @@
 // Runs a suite of suites.ts, or the given files, with Node's own runner: run-tests.ts SUITE [FILE …]
 // With CI=true a skipped test fails the run, unless it lacks what no set-up can install (see NOT_INSTALLABLE).
-import { globSync } from 'node:fs'
-import { relative, resolve } from 'node:path'
+import { globSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative, resolve } from 'node:path'
 import { finished } from 'node:stream/promises'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { SUITES } from './suites.ts'
+import { groupTests } from './test-groups.ts'
 import { appendReport, countsOf, notTested, type Skipped } from './test-report.ts'
 
 /** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
@@ -38,11 +40,11 @@ if (files.length === 0) {
   process.exit(1)
 }
 
-/**
- * Each file runs in a process of its own: most of its time would go into stripping types and compiling the same
- * modules.
- */
+/** Otherwise each process would spend most of its time on stripping types and compiling the same modules. */
 process.env.NODE_COMPILE_CACHE ??= resolve('build/compile-cache')
+
+const groups = mkdtempSync(join(tmpdir(), 'metallb-tests-'))
+process.on('exit', () => rmSync(groups, { recursive: true }))
 
 let passed = 0
 const skipped: Skipped[] = []
@@ -63,15 +65,16 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
     else skipped.push({ test, reason: skip === true ? 'no reason given' : String(skip) })
   })
   stream.on('test:fail', ({ name: test, details, file, line }) => {
-    // A suite fails with its tests, which say why; or in a hook, of which its tests know nothing.
+    // A suite fails with its tests, which say why; or in its body or a hook, of which its tests know nothing.
     const { failureType, cause } = details.error as Error & { failureType?: string }
-    if (details.type === 'suite' && failureType !== 'hookFailed') return
+    if (details.type === 'suite' && failureType === 'subtestsFailed') return
     const error = cause instanceof Error ? cause : details.error
     console.error(`failed: ${test}: ${error.message.slice(0, 1000)}`)
     failures.push(`${file}:${line} ${test}\n${error.stack ?? error.message}`)
   })
   stream.on('test:summary', ({ file, duration_ms: ms }) => {
-    if (file !== undefined && ms >= SLOW_FILE_MS) console.log(`${Math.round(ms / 1000)} s: ${relative('.', file)}`)
+    if (file === undefined || ms < SLOW_FILE_MS) return
+    console.log(`${Math.round(ms / 1000)} s: ${relative(file.startsWith(groups) ? groups : '.', file)}`)
   })
   const verbose = process.env.VERBOSE === 'true'
   if (verbose) stream.compose(spec).pipe(process.stdout)
@@ -82,7 +85,7 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
 // The scenarios of a cluster take turns with it.
 const alone = files.filter(file => name === 'cluster' || ALONE.includes(file))
 const together = files.filter(file => !alone.includes(file))
-await runFiles(together, name === 'long' ? CONCURRENCY.long : CONCURRENCY.other)
+await runFiles(groupTests(together, groups), name === 'long' ? CONCURRENCY.long : CONCURRENCY.other)
 for (const file of alone) await runFiles([file], 1)
 for (const failure of failures) console.error(`\n✖ ${failure}`)
 const report = { passed, failed: failures.length, skipped }

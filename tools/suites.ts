@@ -11,7 +11,8 @@ const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test
 
 /** These need Helm, Prometheus or actionlint. */
 const slowUnit = files('test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts')
-const mainScenarios = files('test/e2e/{allocation,bgp,explain,ipv6,kubectl,plan,service,webhooks}.test.ts')
+/** A Service gets an address, is reached by layer 2 and by BGP, and survives the failure of its node. */
+const mainScenarios = files('test/e2e/{bgp,service}.test.ts')
 const quick = [...mainScenarios, ...unit.filter(file => !slowUnit.includes(file))]
 
 export const SUITES: Readonly<Record<string, readonly string[]>> = {

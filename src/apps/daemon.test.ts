@@ -4,9 +4,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { fileURLToPath } from 'node:url'
+import { programFile } from '../lab/programs.ts'
 
-const program = fileURLToPath(new URL('./metallb.ts', import.meta.url))
+const program = programFile('metallb')
 const directory = mkdtempSync(join(tmpdir(), 'daemon-'))
 const kubeconfig = join(directory, 'bad.kubeconfig')
 writeFileSync(kubeconfig, 'kind: Config\ncurrent-context: nowhere\n')

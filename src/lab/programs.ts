@@ -9,6 +9,7 @@ export const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 /** Source files by the name of the program. `npm run build` bundles them. */
 const PROGRAMS = {
   metallb: 'src/apps/metallb.ts',
+  metallbctl: 'src/apps/metallbctl.ts',
   apiserver: 'src/lab/apiserver/main.ts',
   web: 'src/lab/programs/web.ts',
   relay: 'src/lab/programs/relay.ts',
@@ -17,14 +18,18 @@ const PROGRAMS = {
   fetch: 'src/lab/programs/fetch.ts',
 }
 
-export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly string[] = []): string[] {
+export function programFile(program: keyof typeof PROGRAMS): string {
   const source = ROOT + PROGRAMS[program]
   const bundle = `${ROOT}dist/${program === 'metallb' ? 'daemons' : 'tools'}/${program}.js`
   const file = existsSync(source) && !isFresh(bundle) ? source : bundle // the npm package has no sources
   if (!existsSync(file)) throw new Error('the lab needs the npm package or a checkout: one file does not contain it')
+  return file
+}
+
+export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly string[] = []): string[] {
   // The flags that save memory cost CPU time, so the lab's own programs run without them.
   const flags = program === 'metallb' ? KNOWN_NODE_FLAGS : ['--single-threaded']
-  return [process.execPath, ...flags, file, ...args]
+  return [process.execPath, ...flags, programFile(program), ...args]
 }
 
 let sourcesChanged: number | undefined

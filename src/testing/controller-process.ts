@@ -5,10 +5,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { fileURLToPath } from 'node:url'
+import { programFile } from '../lab/programs.ts'
 import { freePort } from './free-port.ts'
 
-const PROGRAM = fileURLToPath(new URL('../apps/metallb.ts', import.meta.url))
+const PROGRAM = programFile('metallb')
 export const NAMESPACE = 'metallb-system'
 
 export interface DaemonProcess {

@@ -3,14 +3,15 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
+import { programFile } from '../../src/lab/programs.ts'
 import { linkedFiles } from '../../tools/site/links.ts'
 import { filesOfSite } from '../../tools/site/pages.ts'
 import { sidebarOf } from '../../tools/site/sidebar.ts'
 
 const PAGES = globSync(['*.md', '{docs,examples}/**/*.md'])
-const METALLBCTL = resolve('src/apps/metallbctl.ts')
+const METALLBCTL = programFile('metallbctl')
 
 const directory = mkdtempSync(join(tmpdir(), 'docs-'))
 after(() => rmSync(directory, { recursive: true }))

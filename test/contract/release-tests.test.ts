@@ -32,12 +32,14 @@ async function run(parts: Part[], options: Partial<Options> = {}) {
   return { code, output: lines.join('\n'), ran: readFileSync(join(folder, 'ran'), 'utf8').match(/.+/g) }
 }
 
-/** A part that runs one test, which is skipped. */
-function skipping(reason: string): Part {
+/** A part that runs a test file with this code. */
+function testing(code: string): Part {
   const file = join(folder, 'one.test.mjs')
-  writeFileSync(file, `import { test } from 'node:test'; test('the switch', { skip: '${reason}' })`)
+  writeFileSync(file, `import { describe, test } from 'node:test'; ${code}`)
   return part('suite', `env -u NODE_TEST_CONTEXT '${process.execPath}' tools/run-tests.ts unit ${file}`)
 }
+
+const skipping = (reason: string) => testing(`test('the switch', { skip: '${reason}' })`)
 
 test('a failure does not stop the run, and --resume repeats only that part', async () => {
   const first = await run([part('a'), part('b', 'false'), part('c')])
@@ -67,6 +69,10 @@ test('missing data fails no part, and the summary says how to supply it', async 
   const { code, output } = await run([skipping('this clone lacks a file: fetch it')])
   assert.equal(code, 0)
   assert.match(output, /Not tested: this clone lacks a file: fetch it\n {2}- the switch\n.*1 skipped/)
+})
+
+test('a suite that cannot be loaded fails the part', async () => {
+  assert.equal((await run([testing(`test('fine'); describe('broken', () => import('./missing.js'))`)])).code, 1)
 })
 
 test('a missing program fails the part', async () => {

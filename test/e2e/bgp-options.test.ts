@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { Frr } from '../interop/frr.ts'
 import { BFD_MS, BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from './bgp-router.ts'
 import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
@@ -37,7 +37,7 @@ describe('BGP options and state', { skip }, () => {
   }
   const show = async (...args: string[]) => {
     const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const argv = [process.execPath, 'src/apps/metallbctl.ts', 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
+    const argv = [process.execPath, programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
     const { stdout, stderr, code } = await lab.node(1).exec([...argv, '--insecure-skip-speaker-tls-verify'])
     return { text: stdout + stderr, code }
   }

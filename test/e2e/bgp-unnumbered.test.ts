@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { Frr } from '../interop/frr.ts'
 import { BGP_GUIDE, prepareRouter, serveWeb, whyNoFrr } from './bgp-router.ts'
 import { answers, whyNoLab } from './harness.ts'
@@ -60,7 +60,7 @@ describe('BGP unnumbered to a router with FRR', { skip }, () => {
   }
   const show = async (...args: string[]) => {
     const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const argv = [process.execPath, 'src/apps/metallbctl.ts', 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
+    const argv = [process.execPath, programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
     const { stdout, stderr } = await lab.node(1).exec([...argv, '--insecure-skip-speaker-tls-verify'])
     return stdout + stderr
   }

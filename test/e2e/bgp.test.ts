@@ -1,7 +1,7 @@
 /** BGP with a router that runs FRR: it learns the addresses of Services and forwards their traffic. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { Frr } from '../interop/frr.ts'
 import { BGP_GUIDE, frrConfig, prepareRouter, serveWeb, whyNoFrr } from './bgp-router.ts'
 import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
@@ -47,7 +47,7 @@ describe('BGP to a router with FRR', { skip }, () => {
 
   test('metallbctl show bgp prints the state of all speakers', async () => {
     const show = async (...args: string[]) => {
-      const words = ['src/apps/metallbctl.ts', 'show', 'bgp', ...args, '--kubeconfig', lab.kubeconfig]
+      const words = [programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', lab.kubeconfig]
       const { stdout, stderr, code } = await run([process.execPath, ...words])
       return { text: stdout + stderr, code }
     }

@@ -1,7 +1,7 @@
 /** `metallbctl explain` while the controller or a node does not work. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { serveDemo, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -18,7 +18,7 @@ describe('metallbctl explain in an outage', { skip }, () => {
   after(() => lab?.close())
 
   async function explain(service: string, ...flags: string[]): Promise<string> {
-    const words = ['src/apps/metallbctl.ts', 'explain', 'service', service, '--kubeconfig', lab.kubeconfig]
+    const words = [programFile('metallbctl'), 'explain', 'service', service, '--kubeconfig', lab.kubeconfig]
     const { stdout, stderr } = await run([process.execPath, ...words, ...flags])
     return stdout + stderr
   }

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
-import { DEMO_MANIFEST, type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { serveDemo, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -37,7 +37,7 @@ describe('metallbctl explain with --require-majority', { skip }, () => {
 
   /** Runs on this machine, which reaches the API server but no node. */
   async function explain(...args: string[]): Promise<string> {
-    const words = ['src/apps/metallbctl.ts', 'explain', 'service', 'default/web', '--kubeconfig', kubeconfig]
+    const words = [programFile('metallbctl'), 'explain', 'service', 'default/web', '--kubeconfig', kubeconfig]
     const { stdout, stderr } = await run([process.execPath, ...words, ...args])
     return stdout + stderr
   }

@@ -1,7 +1,16 @@
 /** Layer 2 with selected interfaces that fail, with `--hold-down`, and with the commands that move addresses. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { BACK_ENDS, DEMO_MANIFEST, type Host, type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
+import {
+  BACK_ENDS,
+  DEMO_MANIFEST,
+  type Host,
+  type Lab,
+  programFile,
+  run,
+  startLab,
+  waitFor,
+} from '../../src/lab/index.ts'
 import { addressOf, podsReady, serveDemo, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -123,7 +132,7 @@ describe('metallbctl drain, undrain and move', { skip }, () => {
 
   async function metallbctl(...args: string[]) {
     const flags = ['--kubeconfig', lab.kubeconfig, '--timeout', '30s']
-    const { code, stdout, stderr } = await run([process.execPath, 'src/apps/metallbctl.ts', ...args, ...flags])
+    const { code, stdout, stderr } = await run([process.execPath, programFile('metallbctl'), ...args, ...flags])
     return { code, text: stdout + stderr }
   }
 

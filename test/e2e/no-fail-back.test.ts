@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { OWNER_ANNOTATION } from '../../src/core/service.ts'
-import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { arp, serveDemo, whyNoLab } from './harness.ts'
 
 describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
@@ -34,7 +34,7 @@ describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
     await lab.heal()
     const { stdout } = await run([
       process.execPath,
-      'src/apps/metallbctl.ts',
+      programFile('metallbctl'),
       'undrain',
       first,
       '--kubeconfig',

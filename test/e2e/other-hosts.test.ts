@@ -10,7 +10,7 @@ import {
   pods,
   services,
 } from '../../src/api/index.ts'
-import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Host, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
 import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
@@ -31,7 +31,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
   }
   const metallbctl = (args: string[], input = '') =>
     new Promise<string>(resolve => {
-      const argv = ['src/apps/metallbctl.ts', ...args, '--kubeconfig', lab.kubeconfig]
+      const argv = [programFile('metallbctl'), ...args, '--kubeconfig', lab.kubeconfig]
       execFile(process.execPath, argv, (_error, stdout, stderr) => resolve(stdout + stderr)).stdin!.end(input)
     })
   const addressOf = (name: string) =>

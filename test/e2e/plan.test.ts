@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import type { ServiceJson } from '../../src/apps/cli/plan.ts'
-import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -46,7 +46,7 @@ describe('metallbctl plan', { skip }, () => {
       writeFileSync(join(dir, 'change.yaml'), change)
       args.push('--with', join(dir, 'change.yaml'))
     }
-    const main = join(import.meta.dirname, '../../src/apps/metallbctl.ts')
+    const main = programFile('metallbctl')
     const { status, stdout, stderr } = spawnSync(process.execPath, [main, 'plan', ...args], { encoding: 'utf8' })
     assert.equal(status, 0, stderr)
     return (JSON.parse(stdout) as { services: ServiceJson[] }).services

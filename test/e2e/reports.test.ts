@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { DEMO_MANIFEST, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { serviceYaml, whyNoLab } from './harness.ts'
 
 const FROM_SILENT = 'annotations: { metallb.io/address-pool: silent }'
@@ -44,7 +44,7 @@ describe('events and commands', { skip }, () => {
   /** Runs metallbctl on a node. */
   const metallbctl = async (...args: string[]) => {
     const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const words = ['src/apps/metallbctl.ts', ...args, '--kubeconfig', kubeconfig, '--insecure-skip-speaker-tls-verify']
+    const words = [programFile('metallbctl'), ...args, '--kubeconfig', kubeconfig, '--insecure-skip-speaker-tls-verify']
     return lab.node(1).exec([process.execPath, ...words])
   }
   const rows = async (): Promise<readonly Row[]> =>

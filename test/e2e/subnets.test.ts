@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, must, startLab } from '../../src/lab/index.ts'
+import { type Lab, must, programFile, startLab } from '../../src/lab/index.ts'
 import { eventually } from './eventually.ts'
 import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
@@ -47,7 +47,7 @@ describe('nodes without the subnet', { skip: whyNoLab() ?? false }, () => {
   test('the only node on the network announces all addresses, and explain says why', async () => {
     await servedBy('node1')
     const access = ['--kubeconfig', join(lab.dir, 'users', 'admin.kubeconfig'), '--insecure-skip-speaker-tls-verify']
-    const explain = ['src/apps/metallbctl.ts', 'explain', 'service', 'default/a', '-o', 'json', ...access]
+    const explain = [programFile('metallbctl'), 'explain', 'service', 'default/a', '-o', 'json', ...access]
     const { stdout } = await lab.node(1).exec([process.execPath, ...explain])
     assert.match(stdout, /node node2 has no working link in 198\.51\.100\.0\/24/)
   })

@@ -4,12 +4,13 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
+import { programFile } from '../../lab/programs.ts'
 import { EXIT, parseCommand } from './command.ts'
 
-const PROGRAM = resolve('bin/metallbctl.js')
+const PROGRAM = programFile('metallbctl')
 const ctl = (...args: string[]) => spawnSync(process.execPath, [PROGRAM, ...args], { encoding: 'utf8' })
 
 const completed: [typed: string[], candidates: string[]][] = [

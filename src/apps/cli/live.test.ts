@@ -13,11 +13,12 @@ import type { KubeObject } from '../../core/object.ts'
 import type { Model, ServicePath } from '../../inspect/console/index.ts'
 import type { Diagnosis } from '../../inspect/diagnose/index.ts'
 import { locate } from '../../inspect/source/index.ts'
+import { programFile } from '../../lab/programs.ts'
 import { advertisement, node, object, pool, service, slice } from '../../testing/cluster-objects.ts'
 import { serveObjects } from '../../testing/static-api.ts'
 import type { ServiceJson } from './plan.ts'
 
-const MAIN = join(import.meta.dirname, '..', 'metallbctl.ts')
+const MAIN = programFile('metallbctl')
 const NAMESPACE = 'metallb-system'
 
 function daemon(component: string, args: string[] = [], namespace = NAMESPACE): KubeObject {

@@ -4,8 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { programFile } from '../../lab/programs.ts'
 
-const MAIN = join(import.meta.dirname, '..', 'metallbctl.ts')
+const MAIN = programFile('metallbctl')
 const GUIDE = join(import.meta.dirname, '../../../docs/guide/plan.md')
 
 function plan(args: readonly string[], input = '') {

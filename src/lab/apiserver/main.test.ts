@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type TestContext, test } from 'node:test'
+import { programFile } from '../programs.ts'
 import { call } from './bare-client.ts'
 
-const MAIN = new URL('./main.ts', import.meta.url).pathname
+const MAIN = programFile('apiserver')
 const MAPS = '/api/v1/namespaces/default/configmaps'
 
 interface Running {
