@@ -1,4 +1,5 @@
 # Runs `npm run test:release`, so that a test outside CI does not fail for the first time at a release.
+# Also runs the mutation tests, which fail where the tests notice too few faults.
 name: Weekly
 
 on:
@@ -14,3 +15,19 @@ jobs:
     uses: ./.github/workflows/ci.yaml
     with:
       everything: true
+
+  mutation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    container: node:24-bookworm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: npm run test:mutation
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: surviving-mutants
+          path: build/mutation/*-survivors.txt
