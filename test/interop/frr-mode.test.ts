@@ -109,7 +109,7 @@ besideRouter('FRR mode', NETNS, () => {
         }).listen(path)
         t.after(() => mgmtd.close())
         await router.ask('configure terminal', 'router bgp', 'bgp shutdown')
-        await waitFor(() => speaker.state() !== 'established', 'the speaker to know that the session is down')
+        await waitFor(() => connections > 0 || speaker.state() !== 'established', 'the next look at the sessions')
         assert.equal(connections, 0)
       })
     })

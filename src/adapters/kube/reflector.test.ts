@@ -296,7 +296,7 @@ test('a watch without data from a server that no longer answers is a failure', a
   const { api, reflector, log } = await started(t, {}, clock)
   api.once('any', () => {})
   await waitFor(() => {
-    clock.advance(1000)
+    clock.advance(10_000)
     return reflector.isBehind
   }, 'the failure')
   assert.match(String(log.lines[0]?.fields.error), /no answer within/)
