@@ -10,10 +10,15 @@ const unit = files('src/**/*.test.ts', 'test/{contract,fuzz,robustness,simulatio
 const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts')]
 
 /** These need Helm, Prometheus or actionlint. */
-const slowUnit = files('test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts')
+const withPrograms = files('test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts')
+/** These simulate whole clusters. */
+const simulations = files(
+  'test/simulation/cases/*.test.ts',
+  'src/protocols/{heartbeat/ring,memberlist/simulation}.test.ts',
+)
 /** A Service gets an address, is reached by layer 2 and by BGP, and survives the failure of its node. */
 const mainScenarios = files('test/e2e/{bgp,service}.test.ts')
-const quick = [...mainScenarios, ...unit.filter(file => !slowUnit.includes(file))]
+const quick = [...mainScenarios, ...unit.filter(file => !withPrograms.includes(file) && !simulations.includes(file))]
 
 export const SUITES: Readonly<Record<string, readonly string[]>> = {
   unit,
