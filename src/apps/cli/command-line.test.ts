@@ -98,7 +98,7 @@ test('--help of each command lists its flags', () => {
     assert.match(stdout, new RegExp(`usage: metallbctl ${name} [^]*--help +print this text\\n`))
   }
   for (const args of [['--version'], ['explain', '--version']])
-    assert.match(ctl(...args).stdout, /^metallbctl \(commit /)
+    assert.match(ctl(...args).stdout, /^metallbctl (version \S+ )?\(commit /)
 })
 
 test('a closed output pipe ends the command without an error', async () => {
