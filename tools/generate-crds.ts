@@ -71,7 +71,7 @@ for (const [folder, wanted] of Object.entries(FOLDERS)) {
   const differing = [...files].filter(file => wanted.get(file) !== present.get(file))
   if (isCheck) {
     for (const file of differing)
-      console.error(`deploy/${folder}/${file} differs from src/api: run node tools/generate-crds.ts`)
+      console.error(`deploy/${folder}/${file} differs from src/api: run npm run generate -- crds`)
     if (differing.length > 0) process.exitCode = 1
     continue
   }

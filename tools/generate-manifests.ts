@@ -37,7 +37,7 @@ const note = (source: string) => `# Written by tools/generate-manifests.ts from 
 function update(file: string, wanted: string, isUpToDate = read(file) === wanted): void {
   if (isUpToDate) return
   if (process.argv.includes('--check')) {
-    console.error(`deploy/${file} is out of date: run node tools/generate-manifests.ts`)
+    console.error(`deploy/${file} is out of date: run npm run generate -- manifests`)
     process.exitCode = 1
   } else {
     writeFileSync(pathOf(file), wanted)

@@ -26,7 +26,7 @@ for (const dashboard of DASHBOARDS) {
 for (const [path, text] of files) {
   if (read(path) === text) continue
   if (process.argv.includes('--check')) {
-    console.error(`${path} differs from tools/monitoring: run node tools/generate-monitoring.ts`)
+    console.error(`${path} differs from tools/monitoring: run npm run generate -- monitoring`)
     process.exitCode = 1
   } else {
     writeFileSync(urlOf(path), text)

@@ -21,7 +21,7 @@ for (const [name, source, blocks] of PAGES) {
   const text = `${[notice, ...blocks()].join('\n\n')}\n`
   if (existsSync(file) && readFileSync(file, 'utf8') === text) continue
   if (process.argv.includes('--check')) {
-    console.error(`docs/reference/${name} differs from ${source}: run node tools/generate-reference.ts`)
+    console.error(`docs/reference/${name} differs from ${source}: run npm run generate -- reference`)
     process.exitCode = 1
   } else {
     mkdirSync(folder, { recursive: true })

@@ -242,7 +242,7 @@ for (const [name, content] of Object.entries({ 'values.schema.json': schema, 'fi
   const wanted = `${JSON.stringify(content, null, 1)}\n`
   if (!process.argv.includes('--check')) writeFileSync(file, wanted)
   else if (readFileSync(file, 'utf8') !== wanted) {
-    console.error(`deploy/helm/metallb/${name} differs: run node tools/generate-values-schema.ts`)
+    console.error(`deploy/helm/metallb/${name} differs: run npm run generate -- values-schema`)
     process.exitCode = 1
   }
 }
