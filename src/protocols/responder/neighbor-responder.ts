@@ -128,12 +128,12 @@ export class NeighborResponder<K, L extends Link> {
     this.#query.query(name, key)
   }
 
-  /** Sends a request under the limit of gratuitous packets. */
+  /** Sends a request under the limit of gratuitous packets, after those for which clients wait. */
   request(link: number, key: K): 'sent' | 'limited' | 'closed' {
     const { protocol, limitsGratuitous = true } = this.#options
     const on = this.#open.get(link)
     if (on === undefined) return 'closed'
-    if (limitsGratuitous && !this.#outbox.mayRequest(link, this.#nowMs)) return 'limited'
+    if (limitsGratuitous && !this.#outbox.mayProbe(link, this.#nowMs, this.#isQuerying)) return 'limited'
     this.#trySend(link, protocol.request(key, on))
     return 'sent'
   }
