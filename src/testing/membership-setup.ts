@@ -41,6 +41,7 @@ export class MembershipSetup {
       whenJoined: async () => {},
       subscribe: () => () => {},
       heartbeatsChanged: () => void this.calls.push('heartbeats changed'),
+      pingThroughRelays: () => {},
       present: () => new Map(this.#listed),
       gone: () => new Map(this.#gone),
       speakers: () => new Map(this.gossip.at(-1)?.macs.map(mac => [mac, 'a'])),

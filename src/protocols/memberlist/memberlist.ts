@@ -229,6 +229,10 @@ export class Memberlist {
     return this.#prober.failedProbes()
   }
 
+  pingThroughRelays(node: string, onAnswer: () => void): void {
+    this.#prober.pingThroughRelays(node, onAnswer)
+  }
+
   /** Call it when `hasHeartbeat` may return something else. */
   heartbeatsChanged(): void {
     this.#prober.heartbeatsChanged()

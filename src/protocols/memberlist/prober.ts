@@ -103,6 +103,17 @@ export class Prober {
     this.#pending.get(sequence)?.nack()
   }
 
+  /** Pings a node through those that seem to reach it. Unlike a probe, this has no effect if it fails. */
+  pingThroughRelays(name: string, onAnswer: () => void): void {
+    const { members, timingOf } = this.#options
+    const target = members.get(name)
+    if (target === undefined || this.#pending.size >= MAX_PENDING) return
+    const seqNo = this.#nextSeqNo()
+    this.#pending.set(seqNo, { ack: onAnswer, nack: () => {} })
+    this.#after(timingOf(target).probeIntervalMs, () => this.#pending.delete(seqNo))
+    this.#askToPing(this.#helpersFor(target).relays, target, seqNo)
+  }
+
   /** Pings the target for a node that gets no answer from it, and passes the answer on. */
   relayPing(request: IndirectPing, target: Endpoint, requester: Endpoint): void {
     if (this.#pending.size >= MAX_PENDING) return
@@ -227,22 +238,34 @@ export class Prober {
 
   /** Asks other nodes to ping the target. Returns how many of them can send a nack in time. */
   #probeIndirectly(target: Member, { seqNo }: Ping, remainingMs: number): number {
-    const { members, config, random, source, send, canRelay = () => false } = this.#options
+    const { candidates, relays } = this.#helpersFor(target)
+    // With random helpers alone, a node that only one other reaches would die and return again and again.
+    const helpers = this.#askToPing([...new Set([...relays, ...candidates])], target, seqNo)
+    return helpers.filter(helper => maxVersion(helper) >= MIN_VERSION.nack && this.#nackDelayMs(helper) < remainingMs)
+      .length
+  }
+
+  /** The other live nodes in random order, and those of them that seem to reach the target. */
+  #helpersFor(target: Member): { candidates: Member[]; relays: Member[] } {
+    const { members, random, canRelay = () => false } = this.#options
     const others = members.all().filter(member => member.state === 'alive' && member !== members.self)
     const candidates = shuffled(
       others.filter(({ name }) => name !== target.name),
       random,
     )
-    // With random helpers alone, a node that only one other reaches would die and return again and again.
-    const relays = candidates.filter(({ name }) => canRelay(name, target.name))
-    const helpers = [...new Set([...relays, ...candidates])].slice(0, config.indirectChecks)
+    return { candidates, relays: candidates.filter(({ name }) => canRelay(name, target.name)) }
+  }
+
+  /** Asks the first few candidates, and returns them. */
+  #askToPing(candidates: readonly Member[], target: Member, seqNo: number): Member[] {
+    const { config, source, send } = this.#options
+    const helpers = candidates.slice(0, config.indirectChecks)
     for (const helper of helpers) {
       const nack = maxVersion(helper) >= MIN_VERSION.nack
       const where = { target: target.addr, port: target.port, node: target.name }
       send(helper, [{ kind: 'indirectPing', seqNo, ...where, nack, ...source }])
     }
-    return helpers.filter(helper => maxVersion(helper) >= MIN_VERSION.nack && this.#nackDelayMs(helper) < remainingMs)
-      .length
+    return helpers
   }
 
   /**

@@ -170,3 +170,11 @@ for (const kind of ['one-way-loss', 'partition'] as const)
     await trial.expectNoMove(30_000)
     assert.ok(trial.isAmong(trial.nodes))
   })
+
+test('a node that several speakers miss counts again at once if another speaker reaches it', async () => {
+  const trial = await Trial.start(6, { balancedPlacement: true })
+  const before = trial.owners.join()
+  trial.fault('one-way-loss', ['node5'], trial.except('node1', 'node5'))
+  await trial.world.run(1000)
+  await trial.throughout(15_000, () => trial.owners.join() === before)
+})

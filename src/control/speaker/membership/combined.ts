@@ -22,6 +22,7 @@ import type { MemberStatus } from './member-status.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 import { Notifier } from './notifier.ts'
 import { OwnStatus } from './own-status.ts'
+import { RelayedPings } from './relayed-pings.ts'
 import { keepSet } from './unchanged.ts'
 import { UnheardSpeakers } from './unheard.ts'
 import type { Known, Observations, View } from './view.ts'
@@ -55,6 +56,7 @@ export class CombinedMembership implements Membership, Task {
   /** Who is to announce again. A read of the view may find that out, and must notify nobody. */
   readonly #reannouncers = new Set<Reannouncers>()
   readonly #unheard: UnheardSpeakers | undefined
+  readonly #relayedPings: RelayedPings
   readonly #own: OwnStatus
   readonly #view: LiveView
   #pinned: Observations | undefined
@@ -79,6 +81,7 @@ export class CombinedMembership implements Membership, Task {
       notify: (view, known) => this.#notify(view, known),
     })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
+    this.#relayedPings = new RelayedPings(options.memberlist, () => this.#view.outdate())
     this.#unheard = options.heartbeats && new UnheardSpeakers(node, clock, log)
   }
 
@@ -273,6 +276,7 @@ export class CombinedMembership implements Membership, Task {
       ...this.observations(),
       discoveredOthers: memberlist.discoveredOthers,
       areProbesFailing: memberlist.health > 0,
+      relayedMs: this.#relayedPings.answeredMs,
       majority,
       nowMs: clock.monotonic(),
       trustMs,
@@ -292,6 +296,7 @@ export class CombinedMembership implements Membership, Task {
   #notify(view: View, known: Known): void {
     this.#rejoinMissing(known)
     this.#unheard?.update(known)
+    this.#relayedPings.update(view, known)
     for (const who of this.#reannouncers) this.#reunions.notify(who)
     this.#reannouncers.clear()
     this.#notifier.members(this.#view.takeChanges(), view)

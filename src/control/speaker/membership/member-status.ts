@@ -16,7 +16,7 @@ export type MemberStatus =
   | 'silent'
   /** Only this node misses its heartbeats: the path between the two may be broken. */
   | 'unconfirmed'
-  /** Its heartbeats stopped long ago, but memberlist's probes are answered: its heartbeat port may be filtered. */
+  /** Its heartbeats have stopped, but memberlist reaches it: a path is broken, or its heartbeat port is filtered. */
   | 'contradicted'
 
 export interface CombineInput {
@@ -29,6 +29,8 @@ export interface CombineInput {
   readonly trustMs: number
   /** Memberlist's latest probes have failed. It is slow then, and may list nodes that it has yet to probe. */
   readonly areProbesFailing?: boolean
+  /** By node, when it was last reached through another speaker. */
+  readonly relayedMs?: ReadonlyMap<string, number>
 }
 
 /**
@@ -79,7 +81,7 @@ function statusOf(
   { state, heardMs, confirmedBy }: DirectEvidence,
   suspect: boolean,
   node: string,
-  { listed, direct, nowMs, trustMs, areProbesFailing }: CombineInput,
+  { listed, direct, nowMs, trustMs, areProbesFailing, relayedMs }: CombineInput,
   before: MemberStatus | undefined,
 ): MemberStatus {
   const silentMs = nowMs - heardMs
@@ -88,6 +90,7 @@ function statusOf(
   const isReached = before === 'contradicted' || !(suspect || areProbesFailing)
   if (silentMs > trustMs && isReached) return 'contradicted'
   if (state === 'left') return 'leaving'
+  if ((relayedMs?.get(node) ?? -Infinity) > heardMs) return 'contradicted'
   // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one
   // stops.
   const isGood = (other: string) => listed.has(other) || direct.get(other)?.state === 'left'

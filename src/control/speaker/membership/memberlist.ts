@@ -200,6 +200,10 @@ export class MemberlistMembership implements Task {
     return this.#list?.failedProbes() ?? []
   }
 
+  pingThroughRelays(node: string, onAnswer: () => void): void {
+    this.#list?.pingThroughRelays(node, onAnswer)
+  }
+
   get discoveredOthers(): number {
     return this.#joiner?.expectedOthers ?? 0
   }
