@@ -11,11 +11,14 @@ import { until } from '../cluster/until.ts'
 /** All processes but those that hold the node's namespaces. */
 export const ALL_PROCESSES = /^(?!unshare |nsenter |bash -ec hostname |sleep infinity )./
 
-/** Removes the links of Pods, and what the container runtime keeps in memory file systems. */
+/**
+ * Removes the links of Pods, and what the container runtime keeps in memory file systems. The record of Pod addresses
+ * stays, as it does in /var/lib/cni. Otherwise chance would decide whose outdated endpoints lead to a new Pod.
+ */
 const REMOVE_SANDBOXES = `
 for link in $(ls /sys/class/net/cni0/brif); do ip link delete "$link" || true; done
 grep -oE ' /run/(containerd|netns)/[^ ]+' /proc/mounts | sort -r | xargs -r umount -l
-rm -rf /run/containerd /run/cni-ipam /run/netns/cni-*`
+rm -rf /run/containerd /run/netns/cni-*`
 
 export class Machine extends Node {
   readonly name: string = this.plan.name
