@@ -80,3 +80,11 @@ test('nothing else is tolerated in a link flap', () => {
   ])
     assert.equal(failuresOf(result).length, 1)
 })
+
+test('after the boot of a single node, up to 5 s more are tolerated', () => {
+  const failuresWith = (cluster: string, seconds: number) =>
+    failuresOf({ ...resultOf(SIX_SECONDS, { outages: { ipv4: failing(seconds) } }), cluster, event: 'power-loss-all' })
+  assert.equal(failuresWith('one-node', 11).length, 0)
+  assert.equal(failuresWith('one-node', 11.5).length, 1)
+  assert.equal(failuresWith('three-servers', 11).length, 1)
+})

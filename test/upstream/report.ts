@@ -3,13 +3,13 @@ import {
   type Difference,
   type EventResult,
   failingSeconds,
-  isTolerated,
   type Measurement,
   type Phase,
   POLICIES,
   PROTOCOLS,
   whyWorse,
 } from './results.ts'
+import { isTolerated } from './tolerated.ts'
 
 const COLUMNS = PROTOCOLS.flatMap(protocol => POLICIES.map(policy => ({ protocol, policy })))
 const LEGEND = `Each cell has upstream / ours by default / ours with high availability:
@@ -59,12 +59,12 @@ export function tableOf(results: readonly EventResult[]): string {
 export function failuresOf(result: EventResult): string[] {
   const { cluster, event, error } = result
   if (error !== undefined) return [`${cluster}, ${event}: not measured: ${error}`]
-  return linesOf(result, (ours, difference) => !isTolerated(event, ours, difference))
+  return linesOf(result, (ours, difference) => !isTolerated(result, ours, difference))
 }
 
 /** Where ours is worse for a known reason, which does not fail the test. */
 export function toleratedOf(result: EventResult): string[] {
-  return linesOf(result, (ours, difference) => isTolerated(result.event, ours, difference))
+  return linesOf(result, (ours, difference) => isTolerated(result, ours, difference))
 }
 
 function linesOf(

@@ -83,21 +83,15 @@ export function failingSeconds({ outages }: Measurement): number {
 
 /** A way in which ours is worse than upstream. */
 export interface Difference {
-  readonly figure: 'outage' | 'hung' | 'reset' | 'restarts'
+  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts'
   readonly text: string
-}
-
-/**
- * While a link is down, no other node can tell a flap from a crash. So a failover that is faster than upstream's also
- * happens in flaps that upstream sits out, and only the privileged node agent can keep their connections.
- */
-export function isTolerated(event: string, { installation, protocol }: Service, { figure }: Difference): boolean {
-  return event === 'link-flap' && installation === 'default' && protocol === 'layer2' && figure === 'reset'
+  /** By how much the outage is longer. */
+  readonly extraSeconds?: number
 }
 
 /** Empty if ours is not worse than upstream. */
 export function whyWorse(ours: Measurement, upstream: Measurement): Difference[] {
-  const reasons = whyNewConnectionsAreWorse(ours, upstream).map((text): Difference => ({ figure: 'outage', text }))
+  const reasons = whyNewConnectionsAreWorse(ours, upstream)
   if (ours.open !== undefined && upstream.open !== undefined) {
     // Chance decides how many connections pass through a node, so only "some" and "none" are compared.
     const { reset, hung } = ours.open
@@ -115,18 +109,25 @@ export function whyWorse(ours: Measurement, upstream: Measurement): Difference[]
 }
 
 /** Where upstream has no IPv6, its IPv4 is the measure for both families. */
-function whyNewConnectionsAreWorse(ours: Measurement, upstream: Measurement): string[] {
+function whyNewConnectionsAreWorse(ours: Measurement, upstream: Measurement): Difference[] {
   const margin = MARGIN_SECONDS[ours.protocol]
   const families = Object.values(upstream.outages)
-  return Object.entries(ours.outages).flatMap(([address, own], family) => {
+  return Object.entries(ours.outages).flatMap(([address, own], family): Difference | [] => {
     const theirs = families[family] ?? families[0]!
-    if (secondsOf(own) > secondsOf(theirs) + margin)
-      return (
-        `new connections to ${address} failed for ${secondsOf(own).toFixed(1)} s, ` +
-        `upstream's for ${secondsOf(theirs).toFixed(1)} s`
-      )
+    const extraSeconds = secondsOf(own) - secondsOf(theirs)
+    if (extraSeconds > margin)
+      return {
+        figure: 'outage',
+        extraSeconds,
+        text:
+          `new connections to ${address} failed for ${secondsOf(own).toFixed(1)} s, ` +
+          `upstream's for ${secondsOf(theirs).toFixed(1)} s`,
+      }
     if (failedIn(own) > failedIn(theirs) * MARGIN_FACTOR + (margin * 1000) / CONNECT_INTERVAL_MS)
-      return `${failedIn(own)} new connections to ${address} failed, and ${failedIn(theirs)} of upstream's`
+      return {
+        figure: 'failures',
+        text: `${failedIn(own)} new connections to ${address} failed, and ${failedIn(theirs)} of upstream's`,
+      }
     return []
   })
 }
