@@ -80,14 +80,13 @@ describe('BGP unnumbered to a router with FRR', { skip }, () => {
   })
 
   test('the path disappears with its link, and the session returns with it', async () => {
-    const set = (how: 'down' | 'up') => lab.router.exec(['ip', 'link', 'set', 'node3', how])
-    await set('down')
+    await lab.router.exec(['ip', 'link', 'set', 'node3', 'down'])
     await waitFor(async () => (await links()).join() === 'node1,node2', 'the path to be removed')
     await waitFor(
       async () => /interface uplink has no carrier/.test(await show('neighbor', 'tor', '--node', 'node3')),
       'the reason in the output',
     )
-    await set('up')
+    await frr.setLinkUp('node3')
     // Checked in bgpd: after a flap, zebra 8.4 installs only two of the three paths in the kernel.
     await waitFor(async () => (await frr.table('ipv4'))[PREFIX]?.length === 3, 'the path to return', 60_000)
     assert.match(await show('neighbor', 'tor', '--node', 'node3'), /BGP state = Established/)

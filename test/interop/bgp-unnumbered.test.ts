@@ -116,7 +116,7 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
     const before = sessions()
     await cutLink()
     await waitFor(() => speaker.logged('BGP session down').includes('interface eth0 has no carrier'), 'the reason')
-    await router('link', 'set', 'eth0', 'up')
+    await frr.setLinkUp('eth0')
     await untilWorking(before + 1)
   })
 
@@ -142,7 +142,7 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
     const old = linkLocal(NETNS)
     await cutLink()
     await router('link', 'set', 'eth0', 'address', '02:00:00:00:99:01')
-    await router('link', 'set', 'eth0', 'up')
+    await frr.setLinkUp('eth0')
     await untilWorking(before + 1)
     assert.notEqual(linkLocal(NETNS), old)
   })

@@ -73,6 +73,18 @@ export class Frr extends Daemons implements Router {
     return this.ask('clear bgp ipv4 unicast * soft in')
   }
 
+  /**
+   * A link that is set up is reported as down once more, until it has a carrier. A veth has that at once. If zebra
+   * reads an unnumbered peer's advertisement before the report, bgpd loses the peer's address for good.
+   */
+  async setLinkUp(name: string): Promise<void> {
+    const inRouter = (...command: string[]) => must(['ip', 'netns', 'exec', this.netns, ...command])
+    await inRouter('nft', `add table ip6 early { chain c { type filter hook input priority 0; iif ${name} drop; }; }`)
+    await inRouter('ip', 'link', 'set', name, 'up')
+    await waitFor(async () => (await this.ask(`show interface ${name}`)).includes('protocol is up'), 'zebra to see it')
+    await inRouter('nft', 'delete table ip6 early')
+  }
+
   /** The output of vtysh for these commands. */
   ask(...commands: string[]): Promise<string> {
     const args = commands.flatMap(command => ['-c', command])
