@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { sleep } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeRandom } from '../../../testing/fake-random.ts'
@@ -9,7 +10,7 @@ import { Joiner } from './joiner.ts'
 const OWN = '10.0.0.1'
 
 /** A joiner that knows these members. Reachable speakers become members when they are joined. */
-function subject(members: string[], reachable: string[] = [], refusing: string[] = []) {
+function subject(members: string[], reachable: string[] = [], refusing: string[] = [], hanging: string[] = []) {
   const clock = new FakeClock()
   const present = new Set([OWN, ...members])
   const log = new FakeLog()
@@ -27,9 +28,10 @@ function subject(members: string[], reachable: string[] = [], refusing: string[]
     failed: count => {
       failures += count
     },
-    join: async address => {
+    join: async (address, withinMs) => {
       const text = formatAddress(address)
       joins.push(text)
+      if (hanging.includes(text)) await sleep(clock, withinMs)
       if (reachable.includes(text)) present.add(text)
       else if (refusing.includes(text)) throw new Error(`connect ECONNREFUSED ${text}:7946`)
       else if (!present.has(text)) throw new Error('connection timed out')
@@ -66,6 +68,13 @@ test('for an unreachable speaker another member is asked every second, and less 
   present.add('10.0.0.3') // learned from the other member
   await during(1000)
   assert.deepEqual(await during(5000), [])
+  joiner.stop()
+})
+
+test('a member that does not answer does not delay the next join of the unreachable speaker', async () => {
+  const { joiner, during } = subject(['10.0.0.2'], [], [], ['10.0.0.2'])
+  joiner.discover(new Set(['10.0.0.2', '10.0.0.3']))
+  assert.deepEqual(await during(1400), ['10.0.0.3', '10.0.0.2', '10.0.0.3'])
   joiner.stop()
 })
 

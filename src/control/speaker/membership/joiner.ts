@@ -51,6 +51,7 @@ export class Joiner {
   #busy = false
   #again = false
   #isOvertaking = false
+  #isSyncing = false
   /** Members changed since the round began. */
   #hasChanged = false
   #loggedMs: number | undefined
@@ -132,7 +133,7 @@ export class Joiner {
     this.#timer = undefined
     const targets = this.#missing()
     const failures = await this.#joinAll(targets)
-    await this.#syncWithAnotherMember(targets)
+    void this.#syncWithAnotherMember(targets) // that member may have failed too, which must not delay the next round
     this.#busy = false
     if (this.#stopped) return
     if (failures.length > 0) this.#options.failed(failures.length)
@@ -209,10 +210,12 @@ export class Joiner {
     const rounds = addresses === this.#unreached.addresses ? this.#unreached.rounds + 1 : 1
     this.#unreached = { addresses, rounds }
     const others = [...present()].filter(address => address !== formatAddress(own))
-    if (this.#stopped || unreached.length === 0 || others.length === 0) return
+    if (this.#stopped || this.#isSyncing || unreached.length === 0 || others.length === 0) return
     if (rounds > SYNC_ROUNDS && rounds % SYNC_ROUNDS !== 0) return
     const address = parseAddress(others[Math.floor(random.next() * others.length)]!)!
+    this.#isSyncing = true
     await join(address, this.#joinMs).catch(() => {})
+    this.#isSyncing = false
   }
 
   #report(expected: number, failures: readonly string[]): void {
