@@ -117,6 +117,11 @@ export interface Watches {
    * wait many seconds before it retransmits the missed changes (RFC 6298 section 5).
    */
   reconnect(): void
+  /**
+   * Whether the server answers a small request. With HTTP/2 it shares the TCP connection of the watches, so the changes
+   * that were sent earlier arrive before its answer. Unlike `reconnect`, it does not interrupt the watches.
+   */
+  roundTrip(): Promise<boolean>
   /** Call it when a node has failed, which may have had the API server. It costs a ping if not. */
   testConnection?(): void
 }

@@ -236,6 +236,10 @@ export class FakeWatches implements Watches {
     this.fail()
   }
 
+  async roundTrip(): Promise<boolean> {
+    return !this.#isBehind
+  }
+
   fail(): void {
     this.#isBehind = true
     this.#listeners.notify()

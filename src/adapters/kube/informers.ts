@@ -58,6 +58,11 @@ export class Informers implements Task, Watches {
     for (const reflector of this.#reflectors.values()) reflector.reopen()
   }
 
+  async roundTrip(): Promise<boolean> {
+    const reflector = [...this.#reflectors.values()].find(({ synced }) => synced)
+    return reflector !== undefined && (await reflector.roundTrip())
+  }
+
   testConnection(): void {
     void this.#context.client.connection.test()
   }

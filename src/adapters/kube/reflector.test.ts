@@ -478,6 +478,14 @@ test('a reopened watch that missed nothing is current when it stays quiet', asyn
   await waitFor(() => !reflector.isBehind, 'the end of the wait')
 })
 
+test('a round trip tells whether the server answers, and leaves the watch open', async t => {
+  const { api, reflector, count } = await started(t)
+  assert.equal(await reflector.roundTrip(), true)
+  api.once('list', (_request, response) => answer(response, 500, status(500, 'InternalError', 'etcd has no leader')))
+  assert.equal(await reflector.roundTrip(), false)
+  assert.deepEqual([reflector.isBehind, api.watches.size, count(/watch=/)], [false, 1, 1])
+})
+
 test('reopening ends the delay after a failure', async t => {
   const { api, reflector, names } = await started(t, { backoffMs: () => 3_600_000 })
   api.resetWatches()

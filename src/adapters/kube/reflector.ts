@@ -134,6 +134,14 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#fallBehind()
   }
 
+  /** Whether the server answers a request beside the watch. */
+  roundTrip(): Promise<boolean> {
+    return this.#serverVersion().then(
+      () => true,
+      () => false,
+    )
+  }
+
   #fallBehind(): void {
     this.#backlog.begin()
     this.#context.fellBehind?.()
@@ -240,11 +248,15 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
    * and a watch from a future version would never return anything.
    */
   async #probe(version: string): Promise<void> {
-    const { client } = this.#context
-    const { resourceVersion } = await client.page(this.type, this.#selection.widest, { limit: 1 }, this.#once)
+    const resourceVersion = await this.#serverVersion()
     this.#apiAnswered()
     this.#backlog.expect(resourceVersion)
     if (isOlder(resourceVersion, version)) this.#version = undefined
+  }
+
+  async #serverVersion(): Promise<string> {
+    const page = await this.#context.client.page(this.type, this.#selection.widest, { limit: 1 }, this.#once)
+    return page.resourceVersion
   }
 
   async #watch(): Promise<void> {

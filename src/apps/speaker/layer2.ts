@@ -56,6 +56,7 @@ export function composeLayer2(
     lifecycle,
     unanswered: new UnansweredAddresses({
       lifecycle,
+      watches,
       scans: responder,
       services,
       interfaces: responder,

@@ -98,6 +98,13 @@ test('with --no-fail-back, a speaker that has missed its own record takes its ad
   await trial.expectOwners(3000, 'node2')
 })
 
+test('with --no-fail-back, speakers that reach the API server keep their watches when a node returns', async () => {
+  const trial = await Trial.start(3, { noFailBack: true })
+  await trial.during(10_000, 'reboot', ['node1'])
+  await trial.throughout(QUIET_MS, () => trial.nodes.every(node => !trial.machine(node).speaker?.api.isBehind()))
+  assert.equal(trial.stateOf('node1'), 'Active')
+})
+
 test('with --no-fail-back, addresses stay away from a node that rebooted with the leading controller', async () => {
   const trial = await Trial.start(3, { noFailBack: true })
   assert.ok(trial.owners.includes('node3'))

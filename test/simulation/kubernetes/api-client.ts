@@ -87,6 +87,10 @@ export class ApiClient implements Watches {
     this.#behindListeners.notify()
   }
 
+  roundTrip(): Promise<boolean> {
+    return new Promise(resolve => this.#send(() => resolve(true)))
+  }
+
   close(): void {
     for (const unsubscribe of this.#subscriptions) unsubscribe()
   }

@@ -15,11 +15,13 @@ import {
   type Logger,
   type Members,
   sleep,
+  type Watches,
 } from '../../../ports/index.ts'
 import { DURATIONS, type Lifecycle } from '../lifecycle/index.ts'
 
 export interface UnansweredOptions {
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
+  readonly watches: Pick<Watches, 'roundTrip'>
   readonly scans: AddressScans
   readonly interfaces: Pick<Interfaces, 'current'>
   readonly services: Informer<ServiceResource>
@@ -89,21 +91,25 @@ export class UnansweredAddresses {
 
   /** A change among the speakers may have made this node the owner in the eyes of the others. */
   async #checkAfterChanges(): Promise<void> {
+    const { lifecycle, watches, clock } = this.#options
     this.#hasChanged = true
     if (this.#isChecking || !this.#hasSeenRecord) return
     this.#isChecking = true
     while (this.#hasChanged) {
       this.#hasChanged = false
-      await sleep(this.#options.clock, DURATIONS.takeover)
+      const takeover = sleep(clock, DURATIONS.takeover)
+      const reachesApi = !lifecycle.conduct.isBehind && (await Promise.race([watches.roundTrip(), takeover]))
+      await takeover
       const likely = [...this.#candidacies.values()].filter(one => one.winsWithoutRecord || one.wasOwner)
       if (likely.length === 0) continue
-      if (await this.#areWatchesCurrent()) for (const one of likely) one.wasOwner = false
+      if (reachesApi || (await this.#verifyWatches())) for (const one of likely) one.wasOwner = false
       else await this.#takeUnanswered(likely)
     }
     this.#isChecking = false
   }
 
-  async #areWatchesCurrent(): Promise<boolean> {
+  /** Reopens the watches, which report no change meanwhile. Returns whether they have caught up in time. */
+  async #verifyWatches(): Promise<boolean> {
     const { lifecycle, clock } = this.#options
     const sinceMs = clock.monotonic()
     while (!lifecycle.conduct.isBehind && lifecycle.conduct.verifiedMs < sinceMs) {
