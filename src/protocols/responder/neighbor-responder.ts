@@ -2,17 +2,16 @@
  * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets.
  * It has no loop, clock or socket: the caller brings interfaces, frames and the time.
  */
-import { macFromBytes } from '../../core/ip/index.ts'
 import { isQueueFull, type Link, type NetworkInterface } from '../../ports/index.ts'
 import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
 import { type ForwardingCheckEnd, TakeoverCoordinator } from '../takeover/index.ts'
 import { AddressQuery } from './address-query.ts'
-import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from './counters.ts'
+import { COUNTERS, GRATUITOUS } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
 import type { NeighborResponderOptions, Probe } from './options.ts'
 import { Outbox } from './outbox.ts'
-import { ReplyQuota } from './reply-quota.ts'
+import { Receiver } from './receiver.ts'
 import type { Failure, Ignored } from './responder-events.ts'
 
 export class NeighborResponder<K, L extends Link> {
@@ -23,7 +22,7 @@ export class NeighborResponder<K, L extends Link> {
   readonly #outbox: Outbox<K>
   readonly #query: AddressQuery<K>
   readonly #addresses = new Map<K, AnnouncedOn>()
-  readonly #quota = new ReplyQuota()
+  readonly #receiver: Receiver<K, L>
   readonly #probes: Probe[] = []
   #interfaces: readonly NetworkInterface[] = []
   #failed = false
@@ -51,6 +50,13 @@ export class NeighborResponder<K, L extends Link> {
       stopAnswering: key => {
         for (const [index, on] of this.#open) this.#remove(index, on, key)
       },
+    })
+    this.#receiver = new Receiver({
+      ...options,
+      addresses: this.#addresses,
+      takeovers: this.takeovers,
+      query: this.#query,
+      isOwnMac: mac => this.#interfaces.some(link => link.mac === mac),
     })
   }
 
@@ -146,20 +152,7 @@ export class NeighborResponder<K, L extends Link> {
   /** One frame that arrived on the interface. */
   receive(index: number, frame: Uint8Array, length: number): void {
     const on = this.#open.get(index)
-    if (on === undefined) return
-    const { protocol } = this.#options
-    if (isUnicast(frame)) this.#query.receive(frame, length)
-    const { givenUp } = this.takeovers
-    let verdict = protocol.answer(frame, length, on, this.#addresses)
-    if (verdict === 'announceIP' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
-    if (verdict === 'answer' && !this.#quota.take(frame)) verdict = 'rateLimited'
-    const isAnswered = verdict === 'answer'
-    // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
-    if (this.takeovers.isActive || isUnicast(frame))
-      if (this.takeovers.receive(index, frame, length, isAnswered)) return
-    if (isAnswered) this.#answer(index, on, frame, length)
-    else this.#ignore(on, frame, length, verdict)
-    if (protocol.claimed(frame, length, this.#addresses) !== undefined) this.#reportConflict(frame, length, on)
+    if (on !== undefined) this.#receiver.receive(index, on, frame, length)
   }
 
   /** What was not answered since the last call, for each interface with such frames. */
@@ -170,7 +163,7 @@ export class NeighborResponder<K, L extends Link> {
   /** Call it before `receive` if the last `announce` was long ago. */
   setTime(nowMs: number): void {
     this.#nowMs = nowMs
-    this.#quota.setTime(nowMs)
+    this.#receiver.setTime(nowMs)
   }
 
   /** Sends what is due, at most `limit` gratuitous packets, so that requests are answered in between. */
@@ -276,40 +269,6 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {
-    const { protocol, counts } = this.#options
-    const slot = this.#addresses.get(protocol.requested)?.slot // an address that was given up has none any more
-    const isSent = this.#sendReply(index, on, request, length)
-    if (slot === undefined) return
-    counts[COUNTERS * slot + RECEIVED]!++
-    if (isSent) counts[COUNTERS * slot + SENT]!++
-  }
-
-  #ignore(on: OpenInterface<L>, frame: Uint8Array, length: number, reason: string): void {
-    on.ignore(reason)
-    const { protocol, report, verbose } = this.#options
-    if (reason === 'notMatchInterface' && verbose)
-      report({ kind: 'ignored', packet: protocol.describe(frame, length, on, 'requested') })
-  }
-
-  #sendReply(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): boolean {
-    const { protocol, report, verbose } = this.#options
-    try {
-      // A host that asks this node alone uses it already.
-      const interim = isUnicast(request)
-        ? undefined
-        : this.takeovers.interimReplies(index, request, length, this.#nowMs)
-      if (interim === undefined) on.link.send(protocol.reply)
-      else for (const reply of interim) on.link.send(reply)
-      if (verbose) report({ kind: 'answered', packet: protocol.describe(request, length, on, 'requested') })
-      return true
-    } catch (error) {
-      const packet = protocol.describe(request, length, on, 'requested')
-      report({ kind: 'replyFailed', packet, error: error as Error })
-      return false
-    }
-  }
-
   #sendGratuitous(on: OpenInterface<L>, due: Due<K>, address: AnnouncedOn): void {
     const { protocol, takeoverMessages, counts } = this.#options
     try {
@@ -360,17 +319,4 @@ export class NeighborResponder<K, L extends Link> {
   #reportFailure(kind: Failure['kind'], { name }: InterfaceIdentity, key: K, error: unknown): void {
     this.#options.report({ kind, interface: name, ip: this.#options.protocol.text(key), error: error as Error })
   }
-
-  /** Interfaces of this node on one segment receive each other's frames: those are no conflict. */
-  #reportConflict(frame: Uint8Array, length: number, on: OpenInterface<L>): void {
-    const packet = this.#options.protocol.describe(frame, length, on, 'claimed')
-    const source = macFromBytes(frame, 6)
-    if (this.#interfaces.some(({ mac }) => mac === packet.senderMAC || mac === source)) return
-    this.#options.report({ kind: 'conflict', packet })
-  }
-}
-
-/** The lowest bit of the first byte marks broadcast and multicast (IEEE 802.3 section 3.2.3). */
-function isUnicast(frame: Uint8Array): boolean {
-  return (frame[0]! & 1) === 0
 }

@@ -1,0 +1,94 @@
+/** Handles each frame that arrives: answers a request, counts what is ignored, and reports a claim of another host. */
+import { macFromBytes } from '../../core/ip/index.ts'
+import type { Link } from '../../ports/index.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
+import type { TakeoverCoordinator } from '../takeover/index.ts'
+import type { AddressQuery } from './address-query.ts'
+import { COUNTERS, RECEIVED, SENT } from './counters.ts'
+import type { OpenInterface } from './open-interface.ts'
+import type { NeighborResponderOptions } from './options.ts'
+import { ReplyQuota } from './reply-quota.ts'
+
+interface ReceiverOptions<K, L extends Link>
+  extends Pick<NeighborResponderOptions<K, L>, 'protocol' | 'counts' | 'report' | 'verbose'> {
+  readonly addresses: ReadonlyMap<K, AnnouncedOn>
+  readonly takeovers: TakeoverCoordinator<K>
+  readonly query: AddressQuery<K>
+  readonly isOwnMac: (mac: string | undefined) => boolean
+}
+
+export class Receiver<K, L extends Link> {
+  readonly #options: ReceiverOptions<K, L>
+  readonly #quota = new ReplyQuota()
+  #nowMs = 0
+
+  constructor(options: ReceiverOptions<K, L>) {
+    this.#options = options
+  }
+
+  setTime(nowMs: number): void {
+    this.#nowMs = nowMs
+    this.#quota.setTime(nowMs)
+  }
+
+  receive(index: number, on: OpenInterface<L>, frame: Uint8Array, length: number): void {
+    const { protocol, addresses, takeovers, query } = this.#options
+    if (isUnicast(frame)) query.receive(frame, length)
+    const { givenUp } = takeovers
+    let verdict = protocol.answer(frame, length, on, addresses)
+    if (verdict === 'announceIP' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
+    if (verdict === 'answer' && !this.#quota.take(frame)) verdict = 'rateLimited'
+    const isAnswered = verdict === 'answer'
+    // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
+    if (takeovers.isActive || isUnicast(frame)) if (takeovers.receive(index, frame, length, isAnswered)) return
+    if (isAnswered) this.#answer(index, on, frame, length)
+    else this.#ignore(on, frame, length, verdict)
+    if (protocol.claimed(frame, length, addresses) !== undefined) this.#reportConflict(frame, length, on)
+  }
+
+  #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {
+    const { protocol, counts, addresses } = this.#options
+    const slot = addresses.get(protocol.requested)?.slot // an address that was given up has none any more
+    const isSent = this.#sendReply(index, on, request, length)
+    if (slot === undefined) return
+    counts[COUNTERS * slot + RECEIVED]!++
+    if (isSent) counts[COUNTERS * slot + SENT]!++
+  }
+
+  #ignore(on: OpenInterface<L>, frame: Uint8Array, length: number, reason: string): void {
+    on.ignore(reason)
+    const { protocol, report, verbose } = this.#options
+    if (reason === 'notMatchInterface' && verbose)
+      report({ kind: 'ignored', packet: protocol.describe(frame, length, on, 'requested') })
+  }
+
+  #sendReply(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): boolean {
+    const { protocol, report, verbose, takeovers } = this.#options
+    try {
+      // A host that asks this node alone uses it already.
+      const interim = isUnicast(request) ? undefined : takeovers.interimReplies(index, request, length, this.#nowMs)
+      if (interim === undefined) on.link.send(protocol.reply)
+      else for (const reply of interim) on.link.send(reply)
+      if (verbose) report({ kind: 'answered', packet: protocol.describe(request, length, on, 'requested') })
+      return true
+    } catch (error) {
+      const packet = protocol.describe(request, length, on, 'requested')
+      report({ kind: 'replyFailed', packet, error: error as Error })
+      return false
+    }
+  }
+
+  /** Interfaces of this node on one segment receive each other's frames: those are no conflict. */
+  #reportConflict(frame: Uint8Array, length: number, on: OpenInterface<L>): void {
+    const { protocol, report, isOwnMac } = this.#options
+    const packet = protocol.describe(frame, length, on, 'claimed')
+    const source = macFromBytes(frame, 6)
+    if (isOwnMac(packet.senderMAC) || isOwnMac(source)) return
+    report({ kind: 'conflict', packet })
+  }
+}
+
+/** The lowest bit of the first byte marks broadcast and multicast (IEEE 802.3 section 3.2.3). */
+function isUnicast(frame: Uint8Array): boolean {
+  return (frame[0]! & 1) === 0
+}
