@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { endpointSlices, services } from '../../../api/index.ts'
+import { PREFERRED_NODE_ANNOTATION } from '../../../core/service.ts'
 import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config, service, slice } from '../../../testing/announce-setup.ts'
 import { NODES } from '../../../testing/cluster-state.ts'
@@ -99,6 +100,19 @@ test('a node with a new local endpoint takes the address only after kube-proxy h
   await speaker.stop()
   kube.put(endpointSlices, slice('web', ['node-b']))
   assert.equal(clock.armed, 0)
+})
+
+test('an endpoint of which a speaker hears while it is cut off is not new, so it takes no address for that', async () => {
+  const { kube, membership, responder, settle } = await announcing()
+  for (const name of NODES) membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
+  kube.put(endpointSlices, slice('web', ['node-a']))
+  const web = service('web', ['192.168.1.240'], { externalTrafficPolicy: 'Local', healthCheckNodePort: 31_000 })
+  kube.put(services, { ...web, metadata: { ...web.metadata, annotations: { [PREFERRED_NODE_ANNOTATION]: 'node-b' } } })
+  membership.setCutOff(true)
+  kube.put(endpointSlices, slice('web', ['node-a', 'node-b']))
+  membership.setCutOff(false)
+  await settle()
+  assert.deepEqual(responder.table, [])
 })
 
 test('`whenLoaded` waits for the first pass, and an unchanged configuration causes no other', async t => {

@@ -209,8 +209,10 @@ export class SpeakerController implements Task {
 
   /** Endpoints in the first list, or in changes that arrive late, are not new: their age is not known. */
   #endpointsChanged(change: Change<EndpointSliceResource>): void {
-    const { node, forwarding, endpointSlices } = this.#options
-    const isNew = this.#synced && !endpointSlices.isBehind
+    const { node, forwarding, endpointSlices, lifecycle } = this.#options
+    // When the network returns, TCP may deliver the missed changes before this speaker has noticed the return.
+    const mayBeLate = endpointSlices.isBehind || lifecycle.conduct.isolation.fromPeers
+    const isNew = this.#synced && !mayBeLate
     const service = isNew ? this.#services.get(serviceOf(change.object) ?? '') : undefined
     const isLocal = service?.localTrafficPolicy === true
     const before = isLocal ? this.#endpoints.endpointsOf(service.key) : []
