@@ -1,10 +1,12 @@
 /** Which node gets an address: hold-down, balance, kube-proxy, drains and the configuration. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ipAddressPools, nodes } from '../../../src/api/index.ts'
-import { named, nodeObject } from '../kubernetes/objects.ts'
-import { plainSetup } from '../setup.ts'
+import { endpointSlices, ipAddressPools, nodes } from '../../../src/api/index.ts'
+import { appPod, named, nodeObject, sliceObject } from '../kubernetes/objects.ts'
+import { plainSetup, servicePlan } from '../setup.ts'
 import { QUIET_MS, Trial } from './trial.ts'
+
+const LOCAL = servicePlan(0, 'arp', 'Local')
 
 for (const kind of ['reboot', 'speaker-killed'] as const)
   test(`after ${kind} a node is held, and then takes its addresses back`, async () => {
@@ -28,6 +30,36 @@ for (const [count, state] of [
     trial.fault('reboot', trial.except('node1'))
     await trial.expectOwners(10_000, 'node1')
   })
+
+test('with --hold-down, one of two nodes keeps its clients when the speaker of the other was frozen', async () => {
+  const trial = await Trial.start(2, { holdDownSeconds: 10 })
+  const before = trial.used.join()
+  await trial.during(5000, 'speaker-frozen', ['node2'])
+  await trial.throughout(15_000, () => trial.used.join() === before)
+})
+
+test('clients go to a node with a new endpoint only after its kube-proxy has had time to write the rule', async t => {
+  const trial = await Trial.start(2, { services: [LOCAL] })
+  const preferred = trial.owners[0]!
+  await trial.during(1000, 'pods-move', trial.except(preferred))
+  await trial.world.run(QUIET_MS)
+  const stalledSync = t.mock.method(trial.machine(preferred).kubeProxy, 'sync', () => {})
+  trial.fault('pods-move', [preferred])
+  await trial.throughout(400, () => trial.used[0] !== preferred)
+  stalledSync.mock.restore()
+  await trial.within(500, () => trial.used[0] === preferred)
+})
+
+test('clients leave a node whose only Pod is terminating, while that still serves', async () => {
+  const trial = await Trial.start(2, { services: [LOCAL] })
+  const owner = trial.owners[0]!
+  const pods = trial.nodes.map(node => appPod(LOCAL.app, node, true))
+  const slice = sliceObject(LOCAL, pods)
+  const conditions = { ready: false, serving: true, terminating: true }
+  const endpoints = slice.endpoints!.map(one => (one.nodeName === owner ? { ...one, conditions } : one))
+  trial.world.kube.put(endpointSlices, { ...slice, endpoints })
+  await trial.within(20, () => trial.used[0] === trial.except(owner)[0])
+})
 
 test('balanced placement stays even while nodes die', async () => {
   const trial = await Trial.start(6, { ...plainSetup(6, 60), balancedPlacement: true })
