@@ -101,7 +101,9 @@ for (const kind of SERVERS)
       await scene.create('web')
       const { web = '' } = await scene.served(1)
       await server.kill()
-      await sleepUntil((await scene.status('web')).renewAt)
+      // A short lease may end while `diagnose` runs, and the status has no times then.
+      const { renewAt, expiresAt } = await scene.status('web')
+      await sleepUntil(renewAt)
       assert.match(
         await event(scene, 'web', 'DHCPLeaseExpiring'),
         /could not be renewed: the Service loses the address at/,
@@ -110,7 +112,6 @@ for (const kind of SERVERS)
       await problem(scene, 'web', 'NotRenewed')
       assert.match(await metallbctl(scene, 'diagnose', 'service', 'default/web'), /could not be renewed/)
 
-      const { expiresAt } = await scene.status('web')
       await sleepUntil(expiresAt, -10_000)
       await scene.served(0)
       assert.ok(Date.now() >= Date.parse(expiresAt!))
