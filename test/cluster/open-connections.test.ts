@@ -82,20 +82,22 @@ describe('100 open connections by layer 2, with both families and both policies'
 
   test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(node => signalOn(node, SPEAKER, 'SIGKILL'))))
 
-  test('if kube-proxy hangs too, the clients of policy Local leave the node, and the others stay', async t => {
-    const local = await addressesOf(ON_LAN[1]!)
-    const node = await until(() => ownerOf(local[0]!, client, plan.nodes), 'an owner')
+  test('if kube-proxy hangs too, the clients of that node leave it, and those of other nodes stay', async t => {
+    const owners: string[] = []
+    for (const address of addresses) owners.push(await until(() => ownerOf(address, client, plan.nodes), 'an owner'))
+    const node = owners[0]!
     const behind = await clientBehindRouter(plan)
-    const cluster = await Promise.all(ON_LAN.filter((_, n) => policyOf(n) === 'Cluster').map(addressesOf))
-    const leaving = await OpenConnections.open(behind, local, 2)
+    const onNode = addresses.filter((_, i) => owners[i] === node)
+    const elsewhere = addresses.filter(address => !onNode.includes(address))
+    const leaving = await OpenConnections.open(behind, onNode, onNode.length)
     t.after(() => leaving.close())
-    const staying = await OpenConnections.open(behind, cluster.flat())
+    const staying = await OpenConnections.open(behind, elsewhere)
     t.after(() => staying.close())
     const programs = /^kube-proxy |metallb\.js speaker/
     await signalOn(node, programs, 'SIGSTOP')
     t.after(() => signalOn(node, programs, 'SIGCONT'))
     const since = Date.now()
-    await until(() => leaving.errors.length === 2, 'the addresses to move')
+    await until(() => leaving.errors.length === onNode.length, 'the addresses to move')
     t.diagnostic(`they left after ${Date.now() - since} ms`)
     assert.deepEqual(await staying.count(), { alive: 100, broken: 0, hung: 0 })
   })
