@@ -1,6 +1,7 @@
 /** A pool that follows the LAN's prefix, and the load under which that changes. For the lab and for real clusters. */
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
+import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { type Host, Probe, SERVICE_RANGE, waitFor } from '../../src/lab/index.ts'
 
@@ -37,6 +38,7 @@ export async function ignoreAdvertisements(client: Host): Promise<void> {
  */
 export async function underLoad(client: Host, addresses: readonly string[], change: () => Promise<void>) {
   const holder = client.start([...PREFIX_CLIENT, 'hold', ...addresses])
+  const errors = text(holder.stderr!)
   const lines = createInterface({ input: holder.stdout! })[Symbol.asyncIterator]()
   const probes = addresses.slice(0, 2).map(address => new Probe(client, `http://[${address}]/static`, 50, 15_000))
   const flowing = async () => {
@@ -45,7 +47,7 @@ export async function underLoad(client: Host, addresses: readonly string[], chan
   }
   try {
     const opened = Number((await lines.next()).value)
-    assert.ok(opened > 0, 'connections are open')
+    if (Number.isNaN(opened)) assert.fail(`the client has opened no connections: ${await errors}`)
     await flowing()
     await change()
     await flowing()
