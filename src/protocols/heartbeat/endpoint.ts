@@ -91,6 +91,7 @@ export class Endpoint {
   }
 
   tick(nowMs: number): void {
+    this.#kernels.noteDelay(nowMs - this.#peers.nextMs, nowMs)
     this.#perform(this.#peers.tick(nowMs))
     if (this.#checkedChanges === this.#peers.changes && nowMs < this.#kernels.nextMs) return
     this.#checkedChanges = this.#peers.changes

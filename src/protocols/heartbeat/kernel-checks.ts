@@ -7,6 +7,10 @@ import { echoIntervalMs, echoRetryMs, type Timing } from './timing.ts'
 
 /** After so many requests in a row without a reply, the kernel no longer counts as answering. */
 const MAX_MISSES = 3
+/** While this speaker stands still for so long, another node can reboot unnoticed. */
+const LONG_STALL_MS = 5000
+/** Packets that are read this soon after a stall may have waited since its beginning. */
+const BACKLOG_MS = 100
 
 interface Check {
   answers: boolean
@@ -24,6 +28,8 @@ export class KernelChecks {
   readonly #sendEcho: (address: string) => void
   /** By address. */
   #checks = new Map<string, Check>()
+  /** A peer that was last heard before this time may have rebooted since. */
+  #observingSinceMs = Number.NEGATIVE_INFINITY
 
   constructor(timing: Timing, sendEcho: (address: string) => void) {
     this.#timing = timing
@@ -32,6 +38,11 @@ export class KernelChecks {
 
   answers(address: string): boolean {
     return this.#checks.get(address)?.answers ?? false
+  }
+
+  /** Call it with the delay of each tick of the heartbeats. */
+  noteDelay(delayMs: number, nowMs: number): void {
+    if (delayMs >= LONG_STALL_MS + (this.#timing.pauseMs ?? 0)) this.#observingSinceMs = nowMs + BACKLOG_MS
   }
 
   /** Sends the requests that are due, and forgets the peers that are no longer silent. Pass waiting replies first. */
@@ -56,10 +67,11 @@ export class KernelChecks {
   }
 
   #request(peer: Peer, check: Check, nowMs: number): void {
+    const wasUnobserved = peer.heardMs < this.#observingSinceMs
     const isUnreachable = check.unanswered >= MAX_MISSES
-    if (isUnreachable) this.#setAnswers(check, false)
+    if (wasUnobserved || isUnreachable) this.#setAnswers(check, false)
     // A kernel that answers later has rebooted or was cut off, and its clients have moved.
-    if (isUnreachable && isGone(peer)) {
+    if (wasUnobserved || (isUnreachable && isGone(peer))) {
       check.nextMs = Number.POSITIVE_INFINITY
       return
     }

@@ -146,6 +146,26 @@ for (const [kind, afterMs] of [
     await trial.within(1000, () => !trial.used.includes('node2'))
   })
 
+test('a speaker that was frozen while another node rebooted sends no client to that node', async () => {
+  const trial = await Trial.start(3)
+  const thaw = trial.fault('speaker-frozen', ['node2'])
+  trial.fault('api-unreachable', ['node3']) // so its kube-proxy writes no rules, and its speaker does not start
+  await trial.during(10_000, 'reboot', ['node3'])
+  thaw()
+  await trial.throughout(8000, () => !trial.used.includes('node3'))
+})
+
+test('clients stay while one speaker after another is frozen for 10 s', async () => {
+  const trial = await Trial.start(3)
+  const before = trial.used.join()
+  for (const node of trial.nodes) {
+    const thaw = trial.fault('speaker-frozen', [node])
+    await trial.throughout(10_000, () => trial.used.join() === before)
+    thaw()
+    await trial.world.run(1000)
+  }
+})
+
 test('one of 16 nodes stays in the minority, although memberlist needs half a minute to probe the others', async () => {
   const trial = await Trial.start(16, { requireMajority: true })
   const node = trial.owners[0]!
