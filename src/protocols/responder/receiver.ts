@@ -40,7 +40,8 @@ export class Receiver<K, L extends Link> {
     if (verdict === 'answer' && !this.#quota.take(frame)) verdict = 'rateLimited'
     const isAnswered = verdict === 'answer'
     // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
-    if (takeovers.isActive || isUnicast(frame)) if (takeovers.receive(index, frame, length, isAnswered)) return
+    const mayConcernTakeover = takeovers.isActive || isUnicast(frame)
+    if (mayConcernTakeover && takeovers.receive(index, frame, length, isAnswered)) return
     if (isAnswered) this.#answer(index, on, frame, length)
     else this.#ignore(on, frame, length, verdict)
     if (protocol.claimed(frame, length, addresses) !== undefined) this.#reportConflict(frame, length, on)
