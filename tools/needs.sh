@@ -8,6 +8,11 @@ install_for_lab() {
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
 }
 
+install_for_faults() {
+  install_for_lab
+  install_debian clang-14=clang-14
+}
+
 install_for_long() {
   install_for_cluster
   install_release_tools

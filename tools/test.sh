@@ -73,13 +73,18 @@ case $1 in
   unit)
     run_suite "$@"
     ;;
-  e2e | slow)
+  e2e)
     install_for_long
+    run_suite "$@"
+    ;;
+  slow)
+    install_for_long
+    install_for_faults
     run_suite "$@"
     ;;
   faults)
     as_root || stop "this test starts network namespaces: run it as root"
-    install_for_lab
+    install_for_faults
     node tools/build.ts --if-stale >/dev/null
     node test/faults/run.ts "${@:2}"
     ;;

@@ -22,7 +22,7 @@ describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalle
   after(() => scene?.close())
 
   for (const fault of CATALOGUE.filter(({ isTypical }) => isTypical))
-    test(fault.name, { skip: fault.isImpossible }, async () => expectRight(await tryFault(scene, fault)))
+    test(fault.name, { skip: fault.skip }, async () => expectRight(await tryFault(scene, fault)))
 
   test('of six diagnoses at once, none calls an unreachable Service healthy', async t => {
     t.after(await scene.filter(await scene.ownerOf(), 'prerouting', 'iifname eth0 tcp dport 80 drop', -300))

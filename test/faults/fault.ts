@@ -27,8 +27,8 @@ export interface Fault<S extends Scene = Scene> extends Expected {
   readonly ask?: readonly string[]
   /** It stands for its kind in `npm run test:slow`. */
   readonly isTypical?: boolean
-  /** This machine lacks a program or a kernel feature for it. */
-  readonly isImpossible?: boolean
+  /** Why it cannot be provoked on this machine. */
+  readonly skip?: string | false
 }
 
 export const HEALTHY: Expected = { status: 'pass', says: /^no problem was found/ }

@@ -1,8 +1,7 @@
 /** Set-ups that lose test packets or look broken, and serve their clients. `diagnose` must not fail for them. */
 import { existsSync } from 'node:fs'
-import { isInstalled } from '../../src/lab/tools.ts'
 import { NEAR_CLIENT } from './configuration.ts'
-import { CLANG, forwardByEbpf, nearPod } from './ebpf.ts'
+import { forwardByEbpf, nearPod } from './ebpf.ts'
 import { type Fault, HEALTHY } from './fault.ts'
 import { document, poolWithService, resource } from './objects.ts'
 import { all, type LabScene, type Undo } from './scene.ts'
@@ -94,7 +93,7 @@ const SET_UPS: readonly Fault<LabScene>[] = [
     name: 'IPv6 forwarding is set for each interface',
     provoke: forwardIpv6ByInterface,
     service: 'six',
-    isImpossible: !existsSync('/proc/sys/net/ipv6/conf/all/force_forwarding'),
+    skip: !existsSync('/proc/sys/net/ipv6/conf/all/force_forwarding') && 'the kernel lacks force_forwarding',
   },
   {
     name: 'a storage interface does not forward',
@@ -113,7 +112,6 @@ const SET_UPS: readonly Fault<LabScene>[] = [
     name: 'eBPF forwards the Service',
     provoke: scene => forwardByEbpf(scene),
     service: 'near',
-    isImpossible: !isInstalled(CLANG),
   },
   { name: 'the announcing interface has no address', provoke: announceWithoutAddress, service: 'dmz' },
 ]

@@ -1,8 +1,7 @@
 /** Nodes that announce an address, and do not lead its packets to the endpoints. */
 import { inside, must } from '../../src/lab/index.ts'
-import { isInstalled } from '../../src/lab/tools.ts'
 import { FAR_CLIENT } from './configuration.ts'
-import { CLANG, forwardByEbpf } from './ebpf.ts'
+import { forwardByEbpf } from './ebpf.ts'
 import type { Fault } from './fault.ts'
 import { poolWithService, resource, service } from './objects.ts'
 import { all, type LabScene, type Scene, type Undo } from './scene.ts'
@@ -65,7 +64,6 @@ export const NODE: readonly Fault<LabScene>[] = [
     provoke: scene => forwardByEbpf(scene, true),
     service: 'near',
     advises: /CNI's eBPF data path/,
-    isImpossible: !isInstalled(CLANG),
   },
   {
     name: 'the owner does not forward packets',

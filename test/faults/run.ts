@@ -49,8 +49,8 @@ async function provokeAll<S extends Scene>(faults: readonly Fault<S>[], build: (
       await record(scene, BASES.bgp, ['service', 'default/routed'], BASES.layer2)
     }
     for (const fault of chosen) {
-      if (fault.isImpossible) {
-        console.log(`skipped ${fault.name}`)
+      if (fault.skip) {
+        console.log(`skipped ${fault.name}: ${fault.skip}`)
         continue
       }
       const base = fault.service === 'routed' ? BASES.bgp : BASES.layer2
