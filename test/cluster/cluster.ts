@@ -119,6 +119,11 @@ export async function rolledOut(): Promise<void> {
     await kubectl('rollout', 'status', '--timeout=5m', name).catch(async error => {
       throw new Error(`${error.message}\n${await kubectl('get', 'pods,events')}`)
     })
+  await oldPodsEnded()
+}
+
+/** A controller that is terminating still answers the webhooks for some seconds. */
+export async function oldPodsEnded(): Promise<void> {
   const isEnding = ({ metadata }: PodResource) => metadata.deletionTimestamp !== undefined
   await until(async () => !(await kube.list(pods, { namespace: NAMESPACE })).some(isEnding), 'the old Pods to end')
 }

@@ -13,6 +13,7 @@ import {
   kube,
   kubectl,
   NAMESPACE,
+  oldPodsEnded,
   owner,
   reach,
   rolledOut,
@@ -87,6 +88,7 @@ describe('Services of 0.1.0', needs(releaseAt('cf5a8bad')), () => {
     await kubectl('patch', 'daemonset', 'speaker', '--patch={"spec": {"updateStrategy": {"type": "OnDelete"}}}')
     await shell('kubectl apply -k deploy')
     await kubectl('rollout', 'status', 'deployment/controller')
+    await oldPodsEnded()
     for (const [name, address] of Object.entries(FIRST)) {
       const record = await until(async () => (await read(name)).metadata.annotations?.[LAST_IPS_ANNOTATION], 'a record')
       assert.equal(record, `default/${name}=${address}`)
