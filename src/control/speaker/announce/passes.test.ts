@@ -102,7 +102,7 @@ test('a node with a new local endpoint takes the address only after kube-proxy h
   assert.equal(clock.armed, 0)
 })
 
-test('an endpoint of which a speaker hears while it is cut off is not new, so it takes no address for that', async () => {
+test('an endpoint that arrives while the speaker is cut off is not new, so its node wins at once', async () => {
   const { kube, membership, responder, settle } = await announcing()
   for (const name of NODES) membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
   kube.put(endpointSlices, slice('web', ['node-a']))
