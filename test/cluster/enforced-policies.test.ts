@@ -21,7 +21,7 @@ import {
   webServers,
 } from './cluster.ts'
 import { helmOf } from './helm-switch.ts'
-import { LAYER_2, metallbResource } from './installation.ts'
+import { installedByOperator, LAYER_2, metallbResource } from './installation.ts'
 import { until } from './until.ts'
 
 const METRICS_PORT = 9120
@@ -56,7 +56,7 @@ describe('with our NetworkPolicies', () => {
     await applyKustomizationOfGuide()
     await kubectl('apply', '-k', 'deploy/operator')
     await apply(metallbResource())
-    await kubectl('wait', '--for=condition=Available', '--timeout=5m', 'metallb/metallb')
+    await installedByOperator()
     await servesAService()
   })
 

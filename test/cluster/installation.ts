@@ -28,6 +28,14 @@ export function metallbResource(spec: object = {}, name = 'metallb'): string {
   return JSON.stringify({ apiVersion: 'metallb.io/v1beta1', kind: 'MetalLB', metadata, spec })
 }
 
+/** Waits until the MetalLB resource is available. The error shows how far the operator has come. */
+export async function installedByOperator(): Promise<void> {
+  await kubectl('wait', '--for=condition=Available', '--timeout=5m', 'metallb/metallb').catch(async error => {
+    const log = await kubectl('logs', '--tail=30', 'deployment/operator').catch(String)
+    throw new Error(`${error.message}\n${await kubectl('get', 'pods,events')}\n${log}`)
+  })
+}
+
 /** Installs a file of deploy/all-in-one on the empty cluster. */
 export async function install(flavour: string): Promise<void> {
   await emptyCluster()

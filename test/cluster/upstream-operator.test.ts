@@ -10,7 +10,7 @@ import { must } from '../../src/lab/index.ts'
 import type { Frr } from '../interop/frr.ts'
 import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../upstream.ts'
 import { apply, configure, emptyCluster, kube, kubectl, NAMESPACE as namespace, rolledOut, shell } from './cluster.ts'
-import { commandsOf, LAYER_2, metallbResource, startRouter } from './installation.ts'
+import { commandsOf, installedByOperator, LAYER_2, metallbResource, startRouter } from './installation.ts'
 import { serveByBgp } from './modes.ts'
 import { allows } from './network-policies.ts'
 import { keepsRoute } from './route-watch.ts'
@@ -38,7 +38,7 @@ async function installOperator(version: string, spec: object, meanwhile: () => P
 
 async function replaceOperator(workloads: readonly string[]): Promise<void> {
   await shell(REPLACE)
-  await kubectl('wait', '--for=condition=Available', '--timeout=5m', 'metallb/metallb')
+  await installedByOperator()
   const hasOnlyThese = async () => (await namesOf('deployments,daemonsets')).sort().join() === workloads.join()
   await until(hasOnlyThese, `the workloads ${workloads}`)
   await rolledOut()
