@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import type { PodResource } from '../../src/api/index.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import {
   addressesOf,
@@ -36,10 +37,17 @@ async function applyKustomizationOfGuide(): Promise<void> {
 }
 
 /** From another node than the Pod's: a policy always admits that one. */
-async function controllerAccepts(port: number): Promise<boolean> {
-  const { spec, status } = (await podsOf('controller'))[0]!
+async function accepts({ spec, status }: PodResource, port: number): Promise<boolean> {
   const other = node(plan.nodes.find(({ name }) => name !== spec!.nodeName)!.name)
   return (await other.exec(['timeout', '5', 'bash', '-c', `</dev/tcp/${status!.podIP}/${port}`])).code === 0
+}
+
+/** A new Pod could connect before kube-router knows its address, and would keep that connection. */
+async function restartUnderPolicy(pod: PodResource): Promise<void> {
+  const { name } = pod.metadata
+  await until(async () => !(await accepts(pod, HEALTH_PORT)), `the policy to apply to ${name}`)
+  await kubectl('exec', name, '--', 'node', '--eval', 'process.kill(1)')
+  await kubectl('wait', '--timeout=2m', '--for=jsonpath={.status.containerStatuses[0].restartCount}=1', `pod/${name}`)
 }
 
 /** The webhook admits a pool, and a Service gets an address that a client reaches. */
@@ -61,15 +69,16 @@ describe('with our NetworkPolicies', () => {
   })
 
   test("the controller's metrics can be scraped, and its health port is closed to other nodes", async () => {
-    assert.equal(await controllerAccepts(METRICS_PORT), true)
-    assert.equal(await controllerAccepts(HEALTH_PORT), false)
+    const pod = (await podsOf('controller'))[0]!
+    assert.equal(await accepts(pod, METRICS_PORT), true)
+    assert.equal(await accepts(pod, HEALTH_PORT), false)
     await kubectl('delete', 'networkpolicies', '--all')
-    await until(() => controllerAccepts(HEALTH_PORT), 'the port to be open without the policies')
+    await until(() => accepts(pod, HEALTH_PORT), 'the port to be open without the policies')
   })
 
   test('the default port cuts the controller off, and diagnose names the right one', async () => {
     await kubectl('apply', '-k', 'deploy/networkpolicies')
-    await kubectl('delete', 'pods', '--selector=component=controller')
+    await Promise.all((await podsOf('controller')).map(restartUnderPolicy))
     await apply(serviceYaml('late', 'web'))
     const { code, stdout } = await metallbctl('diagnose', 'service', 'default/late')
     assert.equal(code, 1, stdout)
