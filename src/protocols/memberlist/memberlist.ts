@@ -251,16 +251,16 @@ export class Memberlist {
   }
 
   /**
-   * Sends the meta to each fast node whose heartbeats do not arrive. Gossip misses a node now and then, which would
-   * keep the old meta until the next push/pull.
+   * Sends the meta to all fast nodes if the heartbeats of one do not arrive. Gossip misses a node now and then, which
+   * would keep the old meta until the next push/pull. If the path to that node is broken, the others pass the meta on.
    */
   sendMetaDirectly(): void {
     const { name: node, incarnation, addr, port, meta, vsn, state } = this.#members.self
     const { isFast, hasHeartbeat } = this.#options
-    if (state !== 'alive') return
-    for (const member of this.present())
-      if (member.name !== node && !hasHeartbeat?.(member.name) && isFast?.(member.meta))
-        this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
+    const fast = this.present().filter(member => member.name !== node && isFast?.(member.meta))
+    if (state !== 'alive' || fast.every(({ name }) => hasHeartbeat?.(name))) return
+    for (const member of fast)
+      this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
   }
 
   get #source(): Source {
