@@ -51,6 +51,7 @@ export function combine(
 ): ReadonlyMap<string, MemberStatus> {
   const { self, listed, direct } = input
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
+  const missesAll = [...listed.keys()].every(node => node === self || isGone(direct.get(node)))
   for (const [node, member] of listed) {
     if (node === self) continue
     const evidence = member.heartbeats ? direct.get(node) : undefined
@@ -58,13 +59,15 @@ export function combine(
     const status = evidence ? statusOf(evidence, member.suspect, node, input, before?.get(node)) : 'listed'
     // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
     const isMissed = status === 'silent' || status === 'unconfirmed'
-    // A speaker that joins later has never heard the node, and cannot confirm the silence.
-    const isStillSilent = isMissed && member.suspect && before?.get(node) === 'silent'
+    // The speaker that confirmed the silence may have failed too, and one that joins later has never heard the node.
+    const isStillSilent = isMissed && (member.suspect || missesAll) && before?.get(node) === 'silent'
     if (joining) statuses.set(node, isMissed ? 'silent' : 'joining')
     else statuses.set(node, isStillSilent ? 'silent' : status)
   }
   return statuses
 }
+
+const isGone = (evidence?: DirectEvidence) => evidence?.state === 'dead' || evidence?.state === 'left'
 
 /**
  * The source of what a member publishes. Heartbeats come first while they arrive: gossip is slower, and may miss this
