@@ -16,6 +16,8 @@ const DURATION_MS = 70_000
 const LONG_AGO_MS = 22_000
 /** Clusters with so many addresses get fewer faults and only ARP, or they would take most of the time. */
 const MANY_ADDRESSES = 100
+/** No node ends and starts all its programs faster. */
+const SHORTEST_RESET_SECONDS = 1
 /** The simulation has no Secrets, and a node keeps its address. */
 const NOT_SIMULATED: readonly FaultKind[] = [
   'peer-secret-missing',
@@ -173,7 +175,8 @@ function vary(
     return [{ ...fault, towards: others.filter(node => node !== reached) }]
   }
   if (dice.chance(0.06)) return [{ ...fault, endMs: Infinity }]
-  if (dice.chance(0.2)) return [{ ...fault, endMs: beginMs + dice.milliseconds(0.1, 4) }]
+  const shortestSeconds = kind === 'node-reset' ? SHORTEST_RESET_SECONDS : 0.1
+  if (dice.chance(0.2)) return [{ ...fault, endMs: beginMs + dice.milliseconds(shortestSeconds, 4) }]
   const isOnOneNode = ({ on, towards }: ScheduledFault) =>
     on.length === 1 && nodes.includes(on[0]!) && towards === undefined
   if (previous && isOnOneNode(previous) && isOnOneNode(fault) && dice.chance(0.4))

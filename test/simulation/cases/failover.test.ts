@@ -198,3 +198,29 @@ test('a node that several speakers miss counts again at once if another speaker 
   await trial.world.run(1000)
   await trial.throughout(15_000, () => trial.owners.join() === before)
 })
+
+test('a silent speaker does not count again when the only one that confirmed its silence freezes', async () => {
+  const trial = await Trial.start(3)
+  trial.fault('speaker-killed', ['node3'])
+  await trial.within(1000, () => trial.isAmong(['node1', 'node2']))
+  const owners = trial.ownersAmong(['node2'])
+  trial.fault('speaker-frozen', ['node1'])
+  await trial.throughout(3000, () => trial.ownersAmong(['node2']).every((owner, i) => owner || !owners[i]))
+})
+
+test('clients leave a node whose programs have restarted at once, and whose speaker stays away', async () => {
+  const trial = await Trial.start(3)
+  trial.fault('api-unreachable', ['node3']) // so its kube-proxy writes no rules, and its speaker does not start
+  await trial.during(1000, 'node-reset', ['node3'])
+  await trial.within(4000, () => !trial.used.includes('node3'))
+})
+
+test('speakers that reach a node only through another one learn that it is in a minority', async () => {
+  for (let seed = 1; seed <= 5; seed++) {
+    const trial = await Trial.start(7, { requireMajority: true, seed })
+    const node = trial.owners[0]!
+    trial.fault('partition', [node], trial.except(node).slice(1))
+    await trial.world.run(2000)
+    await trial.throughout(3000, () => trial.isAmong(trial.nodes))
+  }
+})

@@ -57,12 +57,26 @@ for (const [name, before, after, presence, code, isPrompt] of CASES)
   })
 
 test('short restarts of kubelet do not add up', async () => {
-  const { node, seen, wait } = await watching(K3S, K3S)
-  for (const ports of [CLOSED, K3S, CLOSED, K3S]) {
-    node.ports = ports
+  const { node, seen, wait } = await watching(HEALTHY, HEALTHY)
+  for (const kubelet of ['refused', 'responded', 'refused', 'responded'] as const) {
+    node.ports = [kubelet, 'responded']
     await wait(3000)
   }
   assert.deepEqual(new Set(seen), new Set(['serving']))
+})
+
+test('after a restart of all programs, only the return of the speaker proves that the node serves', async () => {
+  const { node, seen, wait } = await watching(K3S, CLOSED)
+  await wait(1000)
+  node.ports = K3S
+  await wait(2400)
+  assert.deepEqual(seen, [])
+  await wait(600)
+  node.presence = 'heard'
+  await wait(600)
+  node.presence = 'silent'
+  await wait(4000)
+  assert.deepEqual([seen[0], seen.at(-1)], ['unproven', 'serving'])
 })
 
 test('watchers share the probes, which end with the last of them', async () => {

@@ -1,7 +1,7 @@
 /** Probes the nodes that somebody watches. All who watch a node share its probes, and get the same verdict. */
 import type { Presence, Timer } from '../../../ports/index.ts'
 import { type Host, type ProbeOptions, probeNode } from './probe.ts'
-import { type Baseline, extendBaseline, judge, type NodeVerdict } from './verdict.ts'
+import { type Baseline, extendBaseline, judge, type NodeVerdict, stoppedPrograms } from './verdict.ts'
 
 /** What the process knows about the other nodes without a probe. */
 export interface OtherNodes {
@@ -21,6 +21,7 @@ interface Watch {
   readonly listeners: Set<VerdictListener>
   /** Monotonic milliseconds. */
   failingSinceMs?: number | undefined
+  wasStopped: boolean
   timer?: Timer
 }
 
@@ -68,7 +69,7 @@ export class NodeVerdicts {
   }
 
   #begin(node: string): Watch {
-    const watch: Watch = { listeners: new Set() }
+    const watch: Watch = { listeners: new Set(), wasStopped: false }
     this.#watches.set(node, watch)
     void this.#repeat(node, watch)
     return watch
@@ -80,7 +81,10 @@ export class NodeVerdicts {
     const probed = await this.#probe(node, watch)
     const verdict = this.#nodes.processOn(node) === 'heard' ? HEARD : probed
     if (watch.listeners.size === 0) return
-    if (verdict?.code === 'serving') watch.failingSinceMs = undefined
+    if (verdict?.code === 'serving') {
+      watch.failingSinceMs = undefined
+      watch.wasStopped = false
+    }
     watch.timer = clock.after(Math.max(0, nextMs - clock.monotonic()), () => void this.#repeat(node, watch))
     if (verdict !== undefined) for (const listener of watch.listeners) listener(verdict)
   }
@@ -95,11 +99,13 @@ export class NodeVerdicts {
     if (watch.listeners.size === 0) return undefined
     const baseline = extendBaseline(this.#baselines.get(node) ?? new Set(), result)
     this.#baselines.set(node, baseline)
+    watch.wasStopped ||= stoppedPrograms(result, baseline).length > 0
     return judge({
       result,
       baseline,
       failingMs: clock.monotonic() - watch.failingSinceMs,
       hasLeft: this.#nodes.processOn(node) === 'left',
+      wasStopped: watch.wasStopped,
     })
   }
 }

@@ -15,6 +15,8 @@ export interface Evidence {
   readonly failingMs: number
   /** The node's speaker has announced that it stops. Upstream then moves its addresses at once. */
   readonly hasLeft: boolean
+  /** One of these probes has found its programs stopped. They may have come back without kube-proxy's rules. */
+  readonly wasStopped: boolean
 }
 
 /** Whether the node is known not to serve. */
@@ -25,7 +27,7 @@ export function extendBaseline(baseline: Baseline, result: ProbeResult): Baselin
 }
 
 /** Undefined while the node still has time to answer. */
-export function judge({ result, baseline, failingMs, hasLeft }: Evidence): NodeVerdict | undefined {
+export function judge({ result, baseline, failingMs, hasLeft, wasStopped }: Evidence): NodeVerdict | undefined {
   if (isSilent(result) && baseline.has('kernel')) return { code: 'unreachable', message: 'the node no longer answers' }
   const responding = programsWith('responded', result)
   const hanging = programsWith('accepted', result)
@@ -35,14 +37,21 @@ export function judge({ result, baseline, failingMs, hasLeft }: Evidence): NodeV
   }
   const isOverdue = failingMs >= RESPONSE_MS
   if (responding.length === 0) return isOverdue || hasLeft ? withoutResponse(result, baseline) : undefined
+  if (wasStopped) return isOverdue ? { code: 'unproven', message: "the node's programs have restarted" } : undefined
   // Without kubelet, nobody reports that the node's Pods have ended. kube-proxy is usually one of these Pods.
   const missing = PROGRAMS.find(program => baseline.has(program) && !responding.includes(program))
   if (missing === undefined) return { code: 'serving', message: `the node's ${responding.join(' and ')} responded` }
   return isOverdue ? { code: 'unproven', message: `the node's ${missing} no longer responds` } : undefined
 }
 
+/** The programs that have responded before, and whose ports are closed. None if any program still runs. */
+export function stoppedPrograms(result: ProbeResult, baseline: Baseline): Program[] {
+  if (PROGRAMS.some(program => result[program] === 'responded' || result[program] === 'accepted')) return []
+  return programsWith('refused', result).filter(program => baseline.has(program))
+}
+
 function withoutResponse(result: ProbeResult, baseline: Baseline): NodeVerdict {
-  const stopped = programsWith('refused', result).filter(program => baseline.has(program))
+  const stopped = stoppedPrograms(result, baseline)
   if (stopped.length > 0) return { code: 'stopped', message: `the node's ${stopped.join(' and ')} stopped` }
   return { code: 'unproven', message: "neither the node's kubelet nor its kube-proxy can be reached" }
 }
