@@ -111,7 +111,10 @@ function connectionsStay(run: Run, { service, address }: Subject): Judge {
   // Without the API server a Node becomes not ready, and a deleted Secret replaces a speaker out of turn.
   const hindering: FaultKind[] = ['api-unreachable', 'memberlist-secret-deleted']
   const allowed: FaultKind[] = ['speaker-frozen', 'speaker-killed', 'rollout', ...HARMLESS]
-  const applies = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
+  const hasWoken = byNode(run, node =>
+    throughout(run.moments, [boundMs('waking'), 0], ({ faults }) => !faults.hit(node, 'speaker-frozen')),
+  )
+  const applies = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], (moment, i) => {
     const { event, faults, nodes, lateNodes, clockMs } = moment
     const forwards = (node: string) =>
       hasRules(node, moment) &&
@@ -119,10 +122,11 @@ function connectionsStay(run: Run, { service, address }: Subject): Judge {
       clockMs >= nodes[node]!.renumberedUntil &&
       !isOutdated(node, service, moment) &&
       !nodes[node]!.proxyView.missed.includes(service.name)
-    const absent = run.options.nodes.filter(node => !isHealthy(node, moment) || lateNodes.includes(node))
+    const isLate = (node: string) => lateNodes.includes(node) || !hasWoken[node]![i]
+    const absent = run.options.nodes.filter(node => !isHealthy(node, moment) || isLate(node))
     // A rollout waits for each speaker, which takes less than the time that it gets here for its start.
     const isInTurn = (node: string) =>
-      isResponsive(node, moment) && !lateNodes.includes(node) && clockMs >= nodes[node]!.outOfTurnUntil
+      isResponsive(node, moment) && !isLate(node) && clockMs >= nodes[node]!.outOfTurnUntil
     return (
       event?.kind !== 'endpoints' &&
       faults.all.every(({ kind }) => allowed.includes(kind) && !hindering.includes(kind)) &&

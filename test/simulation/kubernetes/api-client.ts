@@ -41,8 +41,8 @@ export class ApiClient implements Watches {
   readonly #informers = new Map<string, unknown>()
   readonly #subscriptions: (() => void)[] = []
   readonly #behindListeners = new Listeners()
-  /** What the server has sent, in order. */
-  readonly #inFlight: { dueMs: number; arrive: () => void }[] = []
+  /** What the server has sent, in order. The kernel receives it also while the process is frozen. */
+  readonly #inFlight: { dueMs: number; isReceived: boolean; arrive: () => void }[] = []
   #timer: Timer | undefined
   #failures = 0
   /** The number of reconnects that have not caught up. */
@@ -126,7 +126,8 @@ export class ApiClient implements Watches {
 
   #send(arrive: () => void): void {
     const lagMs = this.#world.faults.hit(this.#machine, 'watches-lag') ? LAG_MS : 0
-    this.#inFlight.push({ dueMs: this.#world.now + lagMs, arrive })
+    const isReceived = lagMs === 0 && !this.isBehind() && this.#world.reachesApi(this.#machine)
+    this.#inFlight.push({ dueMs: this.#world.now + lagMs, isReceived, arrive })
     if (this.#timer === undefined) this.#deliverAfter(LATENCY_MS)
   }
 
@@ -140,6 +141,7 @@ export class ApiClient implements Watches {
     this.#timer = undefined
     if (!world.reachesApi(this.#machine)) {
       this.#deliverAfter(backoffMs(++this.#failures, world.dice))
+      while (this.#inFlight[0]?.isReceived) this.#inFlight.shift()!.arrive()
       return
     }
     this.#failures = 0
