@@ -5,7 +5,8 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments, stringify } from 'yaml'
-import { daemonSets, secrets } from '../../src/api/index.ts'
+import { daemonSets, type PodResource, pods, secrets } from '../../src/api/index.ts'
+import { FRR_K8S_SETTLE_SECONDS } from '../../src/control/operator/index.ts'
 import { must } from '../../src/lab/index.ts'
 import type { Frr } from '../interop/frr.ts'
 import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../upstream.ts'
@@ -36,6 +37,19 @@ async function installOperator(version: string, spec: object, meanwhile: () => P
   await apply(manifest)
 }
 
+/** A rollout replaces all Pods at once that have not been ready for `minReadySeconds`. */
+async function nodePodsAreAvailable(): Promise<void> {
+  const isOnNode = ({ metadata }: PodResource) => metadata.ownerReferences?.[0]?.kind === 'DaemonSet'
+  const isAvailable = ({ status }: PodResource) => {
+    const ready = status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'True')
+    return Date.now() - Date.parse(ready?.lastTransitionTime ?? '') > 1000 * FRR_K8S_SETTLE_SECONDS
+  }
+  await until(
+    async () => (await kube.list(pods, { namespace })).filter(isOnNode).every(isAvailable),
+    'available Pods of the speaker and of frr-k8s',
+  )
+}
+
 async function replaceOperator(workloads: readonly string[]): Promise<void> {
   await shell(REPLACE)
   await installedByOperator()
@@ -57,6 +71,7 @@ describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_U
       router = await startRouter()
       address = await serveByBgp()
     })
+    await nodePodsAreAvailable()
   })
   after(() => router?.stop())
 

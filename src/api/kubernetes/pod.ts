@@ -39,7 +39,7 @@ export interface PodResource extends KubeObject {
     hostIP?: string
     podIP?: string
     podIPs?: { ip: string }[]
-    conditions?: { type: string; status: string; reason?: string; message?: string }[]
+    conditions?: { type: string; status: string; reason?: string; message?: string; lastTransitionTime?: string }[]
     initContainerStatuses?: ContainerStatus[]
     containerStatuses?: ContainerStatus[]
   }

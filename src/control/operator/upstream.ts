@@ -11,7 +11,7 @@ export const FIELD_MANAGER = 'metallb-operator'
 const OLD_FIELD_MANAGER = 'manager'
 export const UPSTREAM_FRR_K8S = 'frr-k8s'
 /** A Pod of frr-k8s is ready before FRR has its sessions. */
-const FRR_K8S_SETTLE_SECONDS = 20
+export const FRR_K8S_SETTLE_SECONDS = 20
 
 export type FieldSet = { readonly [field: string]: FieldSet }
 
