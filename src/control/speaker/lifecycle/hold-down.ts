@@ -27,6 +27,8 @@ export function nextHoldDown(before: HoldDown, facts: Facts): HoldDown {
     return { at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, wasAway, interfaces }
   }
   if (nowMs >= before.untilMs) return { ...state, at: 'stable' }
-  // At first, gossip still says what the others were before the cut.
-  return isSearching ? { ...state, at } : state
+  // At first, gossip still says what the others were before the cut. Late in a short period, one that has returned a
+  // moment earlier becomes stable, which must not hold this one.
+  const isEarly = isSearching && nowMs - before.sinceMs < holdDownMs / 2
+  return isEarly ? { ...state, at } : state
 }
