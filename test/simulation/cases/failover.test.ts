@@ -224,3 +224,11 @@ test('speakers that reach a node only through another one learn that it is in a 
     await trial.throughout(3000, () => trial.isAmong(trial.nodes))
   }
 })
+
+test('two speakers count each other again 10 s after a firewall has begun to drop their heartbeats', async () => {
+  const trial = await Trial.start(2)
+  const before = trial.owners
+  Object.assign(trial.world.setup, { closedPorts: ['heartbeats'] })
+  await trial.world.run(10_000)
+  await trial.expectOwners(1000, before)
+})

@@ -1,8 +1,8 @@
 /** Which node gets an address: hold-down, balance, kube-proxy, drains and the configuration. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { endpointSlices, ipAddressPools, nodes } from '../../../src/api/index.ts'
-import { appPod, named, nodeObject, sliceObject } from '../kubernetes/objects.ts'
+import { ipAddressPools, nodes } from '../../../src/api/index.ts'
+import { named, nodeObject } from '../kubernetes/objects.ts'
 import { plainSetup, servicePlan } from '../setup.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
@@ -31,6 +31,17 @@ for (const [count, state] of [
     await trial.expectOwners(10_000, 'node1')
   })
 
+test('a node whose link fails again is held for twice as long', async () => {
+  const trial = await Trial.start(4, { holdDownSeconds: 5 })
+  await trial.world.run(8 * 5000) // its start counts as a return for eight periods
+  for (const heldMs of [5000, 10_000]) {
+    await trial.during(2000, 'link-down', ['node2'])
+    await trial.broadcast()
+    await trial.throughout(heldMs, () => !trial.used.includes('node2'))
+    await trial.within(1000, () => trial.used.includes('node2'))
+  }
+})
+
 test('with --hold-down, one of two nodes keeps its clients when the speaker of the other was frozen', async () => {
   const trial = await Trial.start(2, { holdDownSeconds: 10 })
   const before = trial.used.join()
@@ -53,11 +64,7 @@ test('clients go to a node with a new endpoint only after its kube-proxy has had
 test('clients leave a node whose only Pod is terminating, while that still serves', async () => {
   const trial = await Trial.start(2, { services: [LOCAL] })
   const owner = trial.owners[0]!
-  const pods = trial.nodes.map(node => appPod(LOCAL.app, node, true))
-  const slice = sliceObject(LOCAL, pods)
-  const conditions = { ready: false, serving: true, terminating: true }
-  const endpoints = slice.endpoints!.map(one => (one.nodeName === owner ? { ...one, conditions } : one))
-  trial.world.kube.put(endpointSlices, { ...slice, endpoints })
+  trial.terminatePod(LOCAL, owner)
   await trial.within(20, () => trial.used[0] === trial.except(owner)[0])
 })
 
@@ -70,6 +77,13 @@ test('balanced placement stays even while nodes die', async () => {
     const loads = alive.map(node => trial.owners.filter(owner => owner === node).length)
     assert.ok(Math.max(...loads) <= 60 / alive.length + 1, `${loads}`)
   }
+})
+
+test('a node without a health port keeps its addresses when another node opens one', async () => {
+  const trial = await Trial.start(3, { hasHealthPort: false })
+  await trial.world.run(40_000)
+  trial.fault('health-port-opens', ['node1'])
+  await trial.expectNoMove(45_000)
 })
 
 test('clients leave a drained node, and return', async () => {

@@ -135,6 +135,25 @@ test('after a partition a node announces again only when it has given up the add
   await expectQuietReturn(trial, before)
 })
 
+/** node1 and node2 return together, and reach the last node only a moment later. */
+for (const [kind, count, awayMs, laterMs] of [
+  ['link-down', 5, 1500, 600],
+  ['partition', 3, 25_000, 300],
+] as const)
+  test(`two nodes that return from ${kind} take no client of a node that both still miss`, async () => {
+    const trial = await Trial.start(count)
+    const before = trial.owners
+    const returning = ['node1', 'node2']
+    const last = trial.nodes.at(-1)!
+    const towards = (node: string) => (kind === 'partition' ? [...trial.except(node), 'client'] : undefined)
+    const repairs = returning.map(node => trial.fault(kind, [node], towards(node)))
+    await trial.world.run(awayMs)
+    trial.world.scheduler.after(laterMs, trial.fault('partition', returning, [last]))
+    for (const repair of repairs) repair()
+    await trial.broadcast()
+    await trial.throughout(3000, () => trial.used.every((node, i) => before[i] !== last || node === last))
+  })
+
 test('a node that loses its link while the only other speaker restarts takes no client of that one', async () => {
   const trial = await Trial.start(2)
   const before = trial.owners

@@ -1,11 +1,13 @@
 /** A simulated cluster for tests that choose their faults, and need finer times than a history has. */
 import assert from 'node:assert/strict'
+import { endpointSlices } from '../../../src/api/index.ts'
 import { parseAddress } from '../../../src/core/ip/index.ts'
 import { keyOf } from '../../../src/protocols/node-responder/index.ts'
 import type { FaultKind } from '../../robustness/faults.ts'
 import { NeighborCache } from '../client/neighbor-cache.ts'
 import { Cluster } from '../cluster.ts'
-import { plainSetup, type Setup } from '../setup.ts'
+import { appPod, sliceObject } from '../kubernetes/objects.ts'
+import { plainSetup, type ServicePlan, type Setup } from '../setup.ts'
 
 export const LOSSY = { loss: 0.005, jitterMs: 2 }
 /** Heartbeats are back in the ring after this time, and the first announcements have ended. */
@@ -66,6 +68,15 @@ export class Trial extends Cluster {
   async broadcast(): Promise<void> {
     await this.world.run(1)
     this.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff))
+  }
+
+  /** The Service has a Pod on each node. That on this node begins to terminate, and still serves. */
+  terminatePod(service: ServicePlan, node: string): void {
+    const pods = this.nodes.map(one => appPod(service.app, one, true))
+    const slice = sliceObject(service, pods)
+    const conditions = { ready: false, serving: true, terminating: true }
+    const endpoints = slice.endpoints!.map(one => (one.nodeName === node ? { ...one, conditions } : one))
+    this.world.kube.put(endpointSlices, { ...slice, endpoints })
   }
 
   /** Returns its repair. */

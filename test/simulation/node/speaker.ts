@@ -106,7 +106,7 @@ function heartbeatsOf(
   { world, node, process }: SpeakerSurroundings,
   options: Parameters<Host['createHeartbeats']>[0],
 ): SimulatedHeartbeats {
-  const { closedPorts = [] } = world.setup
+  const isClosed = (port: 'heartbeats' | 'ping') => world.setup.closedPorts?.includes(port)
   return new SimulatedHeartbeats({
     ...options,
     refused: undefined,
@@ -114,10 +114,10 @@ function heartbeatsOf(
     hmacs: [() => SIGNATURE],
     async open() {
       const socket = world.network.open(process, addressOf(node), options.port)
-      return closedPorts.includes('heartbeats') ? { ...socket, send: () => {} } : socket
+      return { ...socket, send: (...packet) => void (isClosed('heartbeats') || socket.send(...packet)) }
     },
     ping(to, replied) {
-      if (!closedPorts.includes('ping') && world.faults.reach(node, world.machineAt(to)!)) process.after(0, replied)
+      if (!isClosed('ping') && world.faults.reach(node, world.machineAt(to)!)) process.after(0, replied)
     },
   })
 }
