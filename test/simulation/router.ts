@@ -17,11 +17,13 @@ const textOf = ({ family, network }: Nlri) => formatAddress({ family, value: net
 
 export class Router {
   readonly #world: World
+  readonly #machine: string
   readonly #sessions = new Map<string, Session>()
 
-  constructor(world: World) {
+  constructor(world: World, machine = 'router') {
     this.#world = world
-    const streams = world.network.streams(new Process(world.scheduler, world.dice), addressOf('router'))
+    this.#machine = machine
+    const streams = world.network.streams(new Process(world.scheduler, world.dice), addressOf(machine))
     void streams.listen({ port: 179 }, stream => this.#accept(stream))
     world.every((1000 * BGP.holdSeconds) / 3, () => {
       for (const { stream } of this.#sessions.values()) stream.write(encodeMessage({ kind: 'keepalive' }))
@@ -36,7 +38,7 @@ export class Router {
   sync(): void {
     const { faults, now } = this.#world
     for (const [node, { heardMs }] of this.#sessions)
-      if (now - heardMs >= 1000 * BGP.holdSeconds || !faults.hasPower('router')) this.#end(node)
+      if (now - heardMs >= 1000 * BGP.holdSeconds || !faults.hasPower(this.#machine)) this.#end(node)
   }
 
   #end(node: string): void {
@@ -65,7 +67,7 @@ export class Router {
     if (message.kind === 'open') {
       this.#end(node)
       this.#sessions.set(node, { stream, routes: new Set(), heardMs: 0 })
-      const identifier = parseAddress(addressOf('router'))!
+      const identifier = parseAddress(addressOf(this.#machine))!
       stream.write(
         encodeMessage({
           kind: 'open',

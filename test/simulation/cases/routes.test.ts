@@ -1,5 +1,8 @@
 /** Which nodes a BGP router has routes from. */
 import { test } from 'node:test'
+import { bgpPeers } from '../../../src/api/index.ts'
+import { peerObject } from '../kubernetes/objects.ts'
+import { Router } from '../router.ts'
 import { servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'
 
@@ -9,11 +12,14 @@ const CLUSTER = servicePlan(0, 'bgp', 'Cluster')
 
 const nextHops = (trial: Trial) => trial.router.nextHops(CLUSTER.addresses[0]!)
 
-test('the only node with a session keeps its route without kube-proxy', async () => {
+test('a node without kube-proxy keeps its route on a router that has no other', async () => {
   const trial = await Trial.start(3, { services: [CLUSTER], bgpNodes: NODES })
-  trial.fault('partition', ['node2', 'node3'], ['router'])
+  const second = new Router(trial.world, 'client')
+  const hasRoute = () => second.nextHops(CLUSTER.addresses[0]!).includes('node1')
+  trial.world.kube.put(bgpPeers, peerObject('client', ['node1']))
+  await trial.within(3000, hasRoute)
   trial.fault('kube-proxy-stopped', ['node1'])
-  await trial.throughout(45_000, () => nextHops(trial).includes('node1'))
+  await trial.throughout(45_000, hasRoute)
 })
 
 test('a node whose only Pod is terminating keeps its route for 2 s, so that the router can move first', async () => {

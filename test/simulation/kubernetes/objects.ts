@@ -41,17 +41,22 @@ export function putConfiguration({ kube, setup }: World, layer2Nodes: readonly s
   })
   if (setup.bgpNodes.length === 0) return
   kube.put(bgpAdvertisements, { metadata: named('bgp'), spec: { ipAddressPools: ['bgp'] } })
-  kube.put(bgpPeers, {
-    metadata: named('router'),
+  kube.put(bgpPeers, peerObject('router', setup.bgpNodes))
+}
+
+/** A session between the machine and each of the nodes. */
+export function peerObject(machine: string, nodes: readonly string[]) {
+  return {
+    metadata: named(machine),
     spec: {
       myASN: BGP.speakerAs,
       peerASN: BGP.routerAs,
-      peerAddress: addressOf('router'),
+      peerAddress: addressOf(machine),
       holdTime: `${BGP.holdSeconds}s`,
       connectTime: '2s',
-      nodeSelectors: selecting(setup.bgpNodes),
+      nodeSelectors: selecting(nodes),
     },
-  })
+  }
 }
 
 export function nodeObject(name: string, faults: ActiveFaults, ready: boolean): NodeResource {
