@@ -7,6 +7,9 @@ import { type Host, Probe, SERVICE_RANGE, waitFor } from '../../src/lab/index.ts
 
 export const PREFIX_CLIENT = [process.execPath, fileURLToPath(new URL('prefix-client.ts', import.meta.url))]
 
+const DEFAULT_PORTS = '32768 60999'
+const OTHER_PORTS = '20000 29999'
+
 export function followingPoolYaml(keepOld: string): string {
   return `
 apiVersion: metallb.io/v1beta1
@@ -67,6 +70,9 @@ export async function underLoad(client: Host, addresses: readonly string[], chan
 
 /** Makes the change, and returns the milliseconds until the address has responded. */
 export async function timeToAnswer(client: Host, address: string, change: () => Promise<void>): Promise<number> {
+  // A SYN that reaches a node before kube-proxy's rule leaves a conntrack entry without DNAT for two minutes. A later
+  // connection from the same port would fail, so these attempts use other ports.
+  await usePorts(client, OTHER_PORTS)
   const probe = new Probe(client, `http://[${address}]/static`, 50, 500)
   try {
     await waitFor(() => probe.attempts.length > 0, 'the client to start', 60_000)
@@ -76,5 +82,10 @@ export async function timeToAnswer(client: Host, address: string, change: () => 
     return Math.round(probe.responsesSince(0)[0]!.ended - changedAt)
   } finally {
     await probe.stop()
+    await usePorts(client, DEFAULT_PORTS)
   }
+}
+
+async function usePorts(client: Host, range: string): Promise<void> {
+  await client.exec(['sh', '-c', `echo ${range} >/proc/sys/net/ipv4/ip_local_port_range`])
 }
