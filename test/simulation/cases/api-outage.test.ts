@@ -120,6 +120,15 @@ test('speakers without the API server defend their clients against a node that o
   assert.ok(!trial.used.includes('node1'))
 })
 
+test('a speaker defends its clients again when a node that only sends has recovered in between', async () => {
+  const trial = await Trial.start(2)
+  for (const ms of [1000, 4000, 14_000]) {
+    await trial.world.run(2 * QUIET_MS)
+    await trial.during(ms, 'one-way-loss', ['node1', 'client'], ['node2'])
+  }
+  assert.ok(!trial.used.includes('node2'))
+})
+
 test('clients that have heard an outdated speaker last go to the new owner when it gives up', async () => {
   const trial = await Trial.start(2)
   trial.machine('node2').flags = ['--gratuitous-arp-interval=1s']

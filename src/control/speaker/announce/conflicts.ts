@@ -111,6 +111,18 @@ export class ConflictWatch implements Task {
     for (const ip of this.#holders.keys()) claims.reannounce(parseAddress(ip)!)
     const msg = 'another node may have announced service IPs of this one, announcing them again'
     log.info({ event: 'announcedAgain', addresses: this.#holders.size, msg })
+    this.#restartConflictsWithSpeakers()
+  }
+
+  /** Their claims so far are answered. A further one may come from a new fault, and must not wait for a minute. */
+  #restartConflictsWithSpeakers(): void {
+    const { membership, clock } = this.#options
+    for (const [key, conflict] of this.#conflicts) {
+      if (membership?.speakerOf?.(conflict.claim.mac) === undefined) continue
+      conflict.claim = { ...conflict.claim, count: 0 }
+      conflict.timer.cancel()
+      conflict.timer = clock.after(TAKEOVER_MS, () => this.#timeout(key))
+    }
   }
 
   #follow(service: string): void {
