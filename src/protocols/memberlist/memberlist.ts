@@ -17,6 +17,7 @@ import { Gossip } from './gossip.ts'
 import { addrBytes, addressOf, isPresent, type Member, sameBytes } from './member.ts'
 import { Members } from './members.ts'
 import {
+  type Alive,
   encodeMessage,
   type IndirectPing,
   type Message,
@@ -54,6 +55,8 @@ export interface MemberlistOptions {
   readonly hasHeartbeat?: (name: string) => boolean
   /** Whether the helper is known to reach the target. Indirect probes prefer such helpers. */
   readonly canRelay?: (helper: string, target: string) => boolean
+  /** Whether the first node reports that the heartbeats of the second do not arrive. */
+  readonly misses?: (name: string, other: string) => boolean
   readonly label?: string
   /** [DMin, DMax, DCur]: the versions of the application's own protocol. */
   readonly delegateVersions?: readonly [number, number, number]
@@ -66,6 +69,8 @@ export interface MemberlistOptions {
 
 /** [PMin, PMax, PCur] */
 const PROTOCOL = [1, 5, 2] as const
+/** All nodes miss one that returns from a failure, and each would send its news to all others. */
+const MAX_PASSED_ON = 8
 /** Printable ASCII, no longer than a DNS name. */
 const PRINTABLE = /^[!-~]{1,253}$/
 
@@ -102,6 +107,7 @@ export class Memberlist {
       broadcast: (subject, message, finished) => {
         this.#broadcasts.add(subject, encodeMessage(message), finished)
         this.#gossip.updatesQueued()
+        if (message.kind === 'alive' && subject !== name) this.#passOn(message)
       },
       ...(options.changed && { changed: options.changed }),
       event: (kind, { name: node, address }) => options.event?.({ kind, node, address: formatAddress(address) }),
@@ -261,6 +267,14 @@ export class Memberlist {
     if (state !== 'alive' || fast.every(({ name }) => hasHeartbeat?.(name))) return
     for (const member of fast)
       this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
+  }
+
+  /** This node may be the only path between the two, and gossip misses a node now and then. */
+  #passOn(message: Alive): void {
+    const { misses } = this.#options
+    if (misses === undefined) return
+    const receivers = this.present().filter(({ name }) => misses(name, message.node))
+    for (const member of receivers.slice(0, MAX_PASSED_ON)) this.#packets.sendAlone(member, message)
   }
 
   get #source(): Source {

@@ -22,7 +22,7 @@ import {
   Memberlist,
   type MemberlistConfig,
 } from '../../../protocols/memberlist/index.ts'
-import { canRelay, hasHeartbeat } from './direct-paths.ts'
+import { canRelay, hasHeartbeat, misses } from './direct-paths.ts'
 import { followSpeakers, type Peers } from './discovery.ts'
 import { Joiner } from './joiner.ts'
 import { limited } from './limited.ts'
@@ -132,6 +132,7 @@ export class MemberlistMembership implements Task {
       acceptsName: (text: string) => NODE_NAME.test(text),
       hasHeartbeat: (name: string) => hasHeartbeat(this.#evidenceOf(name)),
       canRelay: (helper: string, target: string) => canRelay(helper, target, this.#evidenceOf),
+      misses: (name: string, other: string) => misses(name, other, this.#evidenceOf),
     }
     const list = new Memberlist({ ...identity, ...hooks, ...rules, meta: this.#meta }, keyring)
     this.#list = list
