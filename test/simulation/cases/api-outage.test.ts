@@ -113,6 +113,19 @@ test('with --no-fail-back, addresses stay away from a node that rebooted with th
   assert.equal(trial.stateOf('node3'), 'Active')
 })
 
+test('with --no-fail-back, a node that returns while its successor is cut off is recorded again', async () => {
+  const trial = await Trial.start(2, { noFailBack: true })
+  const repairFirst = trial.fault('link-down', ['node2'])
+  await trial.world.run(20_000)
+  const repairSecond = trial.fault('link-down', ['node1'])
+  repairFirst()
+  await trial.broadcast()
+  await trial.world.run(15_000)
+  repairSecond()
+  await trial.broadcast()
+  await trial.throughout(5000, () => trial.used.every(node => node === 'node2'))
+})
+
 test('speakers without the API server defend their clients against a node that only sends', async () => {
   const trial = await Trial.start(3, { apiNode: 'node1' })
   trial.fault('one-way-loss', ['node2', 'node3', 'client'], ['node1'])

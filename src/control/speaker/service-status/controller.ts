@@ -153,9 +153,16 @@ export class ServiceStatusController<State extends object> implements Task {
     // An object that is neither here nor beside its Service belongs to another installation.
     const { namespace, labels } = object.metadata
     if (namespace !== this.#options.namespace && namespace !== labels[NAMESPACE_LABEL]) return
-    if (kind === 'deleted') this.#existing.deleted(service, object.metadata)
+    if (kind === 'deleted') this.#noteDeletion(service, object)
     else if (!this.#existing.seen(service, object)) return
     this.#queue.add(service)
+  }
+
+  /** If this node has missed the deletion, another one took the Service over meanwhile, and may have failed since. */
+  #noteDeletion(service: string, { metadata }: ServiceStatusResource): void {
+    this.#existing.deleted(service, metadata)
+    const isTakenBack = this.#kind.exclusive && this.#announced.has(service) && this.#options.statuses.isBehind
+    if (isTakenBack) this.#previousOwners.takenOver(service)
   }
 
   async #handle(service: string): Promise<'done' | 'retry'> {
