@@ -215,14 +215,13 @@ test('clients leave a node whose programs have restarted at once, and whose spea
   await trial.within(4000, () => !trial.used.includes('node3'))
 })
 
-test('speakers that reach a node only through another one learn that it is in a minority', async () => {
-  for (let seed = 1; seed <= 5; seed++) {
-    const trial = await Trial.start(7, { requireMajority: true, seed })
-    const node = trial.owners[0]!
-    trial.fault('partition', [node], trial.except(node).slice(1))
-    await trial.world.run(2000)
-    await trial.throughout(3000, () => trial.isAmong(trial.nodes))
-  }
+test('speakers that reach a node only through another one learn at once that it is in a minority', async () => {
+  const trial = await Trial.start(7, { requireMajority: true })
+  const node = trial.owners[0]!
+  trial.fault('partition', [node], trial.except(node).slice(1))
+  await trial.within(2000, () => trial.stateOf(node) === 'Isolated(peers)')
+  await trial.within(20, () => trial.isAmong(trial.nodes))
+  await trial.throughout(5000, () => trial.isAmong(trial.nodes))
 })
 
 test('two speakers count each other again 10 s after a firewall has begun to drop their heartbeats', async () => {
