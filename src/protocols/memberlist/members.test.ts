@@ -259,3 +259,12 @@ test('the health score has bounds, and suspicions do not end after stop', () => 
   clock.advance(100_000)
   assert.deepEqual([stateOf('b'), clock.armed], ['suspect', 0])
 })
+
+test('a node whose probes keep failing drops a suspect, and does not tell the others that it is dead', () => {
+  members.alive(aliveAs('x', 1))
+  members.changeHealth(2)
+  suspect('x', 1, 'self')
+  take()
+  clock.advance(60_000)
+  assert.deepEqual([stateOf('x'), take().broadcasts], ['dead', ['suspect x 1']])
+})

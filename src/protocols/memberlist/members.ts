@@ -27,6 +27,8 @@ export interface MembersOptions {
 /** Further nodes are ignored. */
 export const MAX_MEMBERS = 4096
 const MAX_META = 512
+/** From this awareness score on, several probes have failed without a sign of life from any helper. */
+const DOUBTFUL_HEALTH = 2
 const MAX_INCARNATION = 0xffffffff
 
 /** The known nodes. Applies messages about them, and refutes wrong messages about this node. */
@@ -135,7 +137,9 @@ export class Members {
       this.#refute(message.incarnation, `Refuting a dead message (from: ${message.from})`)
       return
     }
-    this.#options.broadcast(message.node, message, finished)
+    // If this node is the one that was cut off, its verdict would drop a healthy node everywhere when it returns.
+    const isDoubtful = message.from === this.#options.name && !this.#leaving && this.#health >= DOUBTFUL_HEALTH
+    this.#options.broadcast(message.node, isDoubtful ? { ...message, kind: 'suspect' } : message, finished)
     this.#setState(known, message.node === message.from ? 'left' : 'dead', message.incarnation)
     this.#emit('NodeLeave', message.node)
   }

@@ -1,6 +1,7 @@
 /** How fast addresses move, and what must not move them. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { STARTING } from '../../../src/control/speaker/lifecycle/conduct.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
 for (const [count, fastFailover, limitMs] of [
@@ -215,13 +216,22 @@ test('clients leave a node whose programs have restarted at once, and whose spea
   await trial.within(4000, () => !trial.used.includes('node3'))
 })
 
-test('speakers that reach a node only through another one learn at once that it is in a minority', async () => {
-  const trial = await Trial.start(7, { requireMajority: true })
-  const node = trial.owners[0]!
-  trial.fault('partition', [node], trial.except(node).slice(1))
-  await trial.within(2000, () => trial.stateOf(node) === 'Isolated(peers)')
-  await trial.within(20, () => trial.isAmong(trial.nodes))
-  await trial.throughout(5000, () => trial.isAmong(trial.nodes))
+test('speakers that reach a node only through another one learn that it is in a minority', async () => {
+  for (let seed = 1; seed <= 4; seed++) {
+    const trial = await Trial.start(7, { requireMajority: true, seed })
+    const node = trial.owners[0]!
+    trial.fault('partition', [node], trial.except(node).slice(1))
+    await trial.world.run(2000)
+    await trial.throughout(3000, () => trial.isAmong(trial.nodes))
+  }
+})
+
+test('a speaker passes on at once what one node says to those that do not hear it', async () => {
+  const trial = await Trial.start(5)
+  trial.fault('partition', ['node4'], trial.except('node4', 'node1'))
+  await trial.world.run(3000)
+  trial.machine('node4').speaker!.ours!.parts.membership.setStanding!({ ...STARTING.standing, held: true })
+  await trial.within(20, () => trial.isAmong(trial.except('node4')))
 })
 
 test('two speakers count each other again 10 s after a firewall has begun to drop their heartbeats', async () => {
