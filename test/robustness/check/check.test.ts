@@ -207,6 +207,9 @@ guarantee('few-moves', (breaks, holds) => {
   breaks('the address goes back and forth', flaps)
   holds('the link does too', [...[20, 30, 40].map(from => during(from, from + 5, 'link-down', [first])), flaps])
   breaks('it returns to an excluded node', [during(19, 50, 'node-excluded', [first]), flaps.slice(0, 2)])
+  const lags = during(5, 60, 'watches-lag', [first, second])
+  breaks('their watches lag, and nothing has changed', [lags, flaps])
+  holds('they learn late of a drain', [lags, during(10, 12, 'node-drained', [third]), flaps])
 })
 
 guarantee('no-fail-back', (breaks, holds) => {
@@ -234,6 +237,8 @@ guarantee('connections-stay', (breaks, holds) => {
   holds('its node loses its link', [during(39, 45, 'link-down', [first]), reset])
   holds('its Pod goes', [frozen, endpoints(39, first, second), reset])
   holds('two speakers are absent', [frozen, replaced(38, second), reset])
+  breaks('another speaker has woken a second before', [during(30, 38, 'speaker-frozen', [second]), frozen, reset])
+  holds('it has only just woken', [during(30, 38.9, 'speaker-frozen', [second]), frozen, reset])
   holds('no other node may answer', [endpoints(1, first), frozen, reset], { policy: 'Local' })
   holds('hold-down moves the address', [frozen, reset], { holdDownSeconds: 1 })
 })

@@ -148,11 +148,13 @@ function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): 
   return { speaker: 'replaced', isReplacedWrongly: mustWait && isByRollout && speaker === 'started' && !isUnconfigured }
 }
 
+export function isRelabelling(event: Event | undefined): boolean {
+  return event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
+}
+
 function changedServices({ event, faults }: Step, { services, options }: Header): string[] {
   const changesPlacement = event?.kind === 'endpoints' || event?.kind === 'assigned' || event?.kind === 'deleted'
-  const isRelabelled =
-    event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
-  if (isRelabelled || faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
+  if (isRelabelling(event) || faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
     return services.map(({ name }) => name)
   if (event?.kind !== 'endpoints') return []
   return [services.find(({ sharer }) => sharer?.name === event.service)?.name ?? event.service]

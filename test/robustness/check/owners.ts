@@ -24,6 +24,7 @@ import {
   settleMs,
 } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
+import { isRelabelling } from './node-state.ts'
 
 /** With `outdated`, it also looks at the pairs of nodes that are exempt otherwise. */
 export function oneOwner(run: Run, { service, address }: Subject, among: 'informed' | 'outdated' = 'informed'): Judge {
@@ -53,14 +54,23 @@ export function fewMoves(run: Run, { service, address }: Subject): Judge {
   const { moments } = run
   /** The nodes that began to announce it since the last event that explains a move. */
   let gains: string[] = []
+  /** For each node whose watches lag: the changes that it has yet to see. Each explains a move when it arrives. */
+  const unseen = byNode(run, () => 0)
   return (moment, i) => {
     const { event, faults } = moment
     if (event === undefined) return []
     const isOwnChange = event.kind === 'endpoints' && [service.name, service.sharer?.name].includes(event.service)
     if (isOwnChange || ['fault', 'repair', 'speaker', 'stall'].includes(event.kind)) gains = []
+    for (const node of run.options.nodes) {
+      if (!faults.hit(node, 'watches-lag')) unseen[node] = 0
+      else if (isOwnChange || isRelabelling(event)) unseen[node]!++
+    }
     if (event.kind !== 'announcers' || event.address !== address || i === 0) return []
     const gaining = event.nodes.filter(node => !announces(node, address, moments[i - 1]!))
-    gains.push(...gaining)
+    for (const node of gaining) {
+      if (unseen[node]! > 0) unseen[node]!--
+      else gains.push(node)
+    }
     const isLeftToExcluded = event.nodes.length > 0 && event.nodes.every(node => faults.hit(node, 'node-excluded'))
     const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
     if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
