@@ -183,7 +183,8 @@ describe('the health of nodes', () => {
         await reboot(name, () => routerLoses(name))
         await kubectl('uncordon', name)
         await mustSucceed('undrain', name)
-        assert.equal(await owner(address), name)
+        // The former owner answers for up to 0.4 s more, if the new speaker has asked it to release the address.
+        await until(async () => (await owner(address)) === name, `${name} to answer`)
         await webIsRolledOut()
       }
     })
