@@ -1,6 +1,8 @@
 /** A rollout stops at the first speaker that cannot load its configuration, and the only route is never withdrawn. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { LEAVING_MS } from '../../src/control/speaker/announce/recent-changes.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
 import {
@@ -138,6 +140,29 @@ describe('faults that MetalLB must not spread', () => {
       await hasRoutesFrom('ipv6', NODES)
     })
     t.diagnostic(summary)
+  })
+
+  test('the only node with a session keeps its route to a terminating Pod', async t => {
+    const others = plan.nodes.filter(({ name }) => name !== 'node3')
+    const shutdown = others.map(({ address }) => `neighbor ${address} shutdown`)
+    const configureRouter = (lines: string[]) => frr.ask('configure terminal', 'router bgp 64513', ...lines)
+    await apply(webServers('local') + dualStackService('local', 'local', 'bgp', 'Local'))
+    t.after(() => kubectl('delete', '--namespace=default', 'service/local', 'daemonset/local'))
+    const address = (await addressesOf('local'))[0]!
+    const nextHops = async () => ((await frr.table('ipv4'))[`${address}/32`] ?? []).map(({ peerId }) => peerId).sort()
+    await until(async () => (await nextHops()).length === NODES.length, 'a route from each node')
+    await configureRouter(shutdown)
+    await hasRoutesFrom('ipv4', ['node3'])
+    await reach(address)
+    const summary = await noRequestFails([address], async () => {
+      // As process 1, the web server ignores SIGTERM and serves until the end of the grace period.
+      const pod = ['pod', '--namespace=default', '--selector=app=local', '--field-selector=spec.nodeName=node3']
+      await kubectl('delete', ...pod, '--grace-period=60', '--wait=false')
+      await sleep(2 * LEAVING_MS)
+    }).finally(() => configureRouter(shutdown.map(line => `no ${line}`)))
+    t.diagnostic(summary)
+    const ready = others.map(one => one.address).join()
+    await until(async () => (await nextHops()).join() === ready, 'routes only to the ready Pods')
   })
 
   test('the only node with a peer keeps its route when its kube-proxy stops', async t => {

@@ -39,12 +39,12 @@ export function bgpPreference(
   const competing = () => candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
   const choice = shared?.choice ?? choose(new Set(competing()), rules)
   const passedOver = choice.passedOver.get(node)
-  // The rules of a stopped kube-proxy may well work, and a router without a route delivers nothing.
-  const isNeeded = passedOver?.code === 'nodeNotForwarding' && paths.isLastPath(node, choice.candidates)
+  const isTerminating = passedOver?.code === 'localEndpointsTerminating'
+  // A terminating Pod and the rules of a stopped kube-proxy may well work. A router without a route delivers nothing.
+  const mayServe = isTerminating || passedOver?.code === 'nodeNotForwarding'
+  const isNeeded = mayServe && paths.isLastPath(node, choice.candidates)
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
-  const isLeaving =
-    passedOver?.code === 'localEndpointsTerminating' &&
-    state.recentChanges?.(objectKey(passedOver.object!))?.leaving.has(node)
+  const isLeaving = isTerminating && state.recentChanges?.(objectKey(passedOver.object!))?.leaving.has(node)
   if (passedOver !== undefined && !isLeaving && !isNeeded) {
     const leftOut = shared && whyLeftOut(shared.sharers.get(admitted.service.key)!, choice.candidates)
     return { withdrawn: leftOut ? [leftOut, passedOver] : [passedOver], lowered: [], warnings: [], dependsOn: 'all' }

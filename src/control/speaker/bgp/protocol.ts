@@ -6,7 +6,6 @@ import {
   type Announcement,
   type ClusterState,
   decideBgp,
-  mayShareRoutes,
   notForwarding,
   SharedRoutes,
 } from '../../../core/announcement/index.ts'
@@ -22,14 +21,14 @@ import type { BgpBackend, Peers, StateOptions } from './backend.ts'
 import type { GatewayPeers } from './gateways.ts'
 import { isNotSent, type Recipient, recipientsOf } from './not-sent.ts'
 import type { Rib } from './rib.ts'
+import { connectedRouters, type TestPorts, testRouterOfDaemon } from './router-test.ts'
+import { SessionReliance } from './session-reliance.ts'
 import { peerText } from './settings.ts'
 
 type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers' | 'invalidPeers'>
 
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
-
-import { connectedRouters, type TestPorts, testRouterOfDaemon } from './router-test.ts'
 
 const CATCHING_UP: Reason = {
   code: 'apiServerLost',
@@ -53,12 +52,10 @@ export interface BgpOptions {
 
 export class BgpProtocol implements AnnounceProtocol {
   readonly name = 'bgp'
-  /** Whether nodes may leave the route of a shared address to others. */
-  mayShareRoutes = false
+  readonly reliance: SessionReliance
   readonly #options: BgpOptions
   readonly #rib: Rib
   readonly #backend: BgpBackend
-  readonly #sharingListeners = new Listeners()
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #config: ConfiguredPeers | undefined
@@ -68,6 +65,7 @@ export class BgpProtocol implements AnnounceProtocol {
 
   constructor(options: BgpOptions) {
     this.#options = options
+    this.reliance = new SessionReliance(options.node)
     this.#rib = options.rib
     this.#backend = options.backend
     this.#backend.subscribe(() => {
@@ -81,6 +79,7 @@ export class BgpProtocol implements AnnounceProtocol {
     const shared = new SharedRoutes(node, state)
     return {
       shouldAnnounce: admitted => {
+        this.reliance.note(admitted, state)
         const decision = decideBgp(admitted, node, state, shared)
         if (!decision.announces) return decision
         const { routes, warnings, dependsOn } = decision
@@ -93,14 +92,8 @@ export class BgpProtocol implements AnnounceProtocol {
     }
   }
 
-  finish({ config }: ClusterState): void {
-    if (this.mayShareRoutes === mayShareRoutes(config)) return
-    this.mayShareRoutes = mayShareRoutes(config)
-    this.#sharingListeners.notify()
-  }
-
-  onSharingChange(listener: () => void): () => void {
-    return this.#sharingListeners.add(listener)
+  finish(state: ClusterState): void {
+    this.reliance.update(state)
   }
 
   #whyHeld(followsLocalEndpoints: boolean): Reason | undefined {

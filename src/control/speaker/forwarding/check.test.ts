@@ -48,7 +48,7 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     passingProblem: async () => (passing.has(NO_RULES) ? 'the rules are missing' : undefined),
     membership,
     lifecycle: startLifecycle({ membership, clock }),
-    sessions: { downPeers: () => downPeers, mayShareRoutes: false, onSharingChange: () => () => {} },
+    sessions: { downPeers: () => downPeers, reliance: { exists: false, subscribe: () => () => {} } },
     services: kube.informer(services),
     nodes: kube.informer(nodes),
     recorder: { event: (_on, _type, reason) => void events.push(reason) },

@@ -23,11 +23,13 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly passingProblem?: () => Promise<string | undefined>
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
   readonly membership: HealthPublisher & NodeReports
-  /** A node that fails the check leaves its routes only to nodes that have a session. */
+  /** A node leaves its routes only to nodes that have a session. */
   readonly sessions: {
     downPeers(): readonly string[]
-    readonly mayShareRoutes: boolean
-    onSharingChange(listener: () => void): () => void
+    readonly reliance: {
+      readonly exists: boolean
+      subscribe(listener: () => void): () => void
+    }
   }
   readonly services: Informer<ServiceResource>
   readonly nodes: Informer<NodeResource>
@@ -79,7 +81,7 @@ export class ForwardingCheck implements Task {
     this.#subscriptions = [
       membership.subscribe(changed),
       lifecycle.subscribe(['isolation'], changed),
-      sessions.onSharingChange(() => this.#pollSessions()),
+      sessions.reliance.subscribe(() => this.#pollSessions()),
     ]
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
@@ -224,10 +226,10 @@ export class ForwardingCheck implements Task {
 
   /**
    * Each change of a report makes all speakers decide again, so sessions are published only while a node fails the
-   * check or is about to, or while a shared address may depend on the session of one node.
+   * check or is about to, or while the route of a shared address or of a terminating Pod depends on them.
    */
   #sessionsMatter(): boolean {
-    if (this.#options.sessions.mayShareRoutes) return true
+    if (this.#options.sessions.reliance.exists) return true
     const reports = this.#options.membership.reports()
     return nodesNotForwarding(reports).size > 0 || [...reports.values()].some(one => one.forwarding === 'assumed')
   }
