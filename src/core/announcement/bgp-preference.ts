@@ -10,7 +10,7 @@ import { type Dependency, INDEPENDENT } from './dependency.ts'
 import { drainReason } from './drain.ts'
 import { eligibleNodes } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { choose, noCandidateForwards, preferencesIn } from './preferences.ts'
+import { choose, noCandidateForwards, preferencesIn, type Rule } from './preferences.ts'
 import { whyLeftOut } from './sharing.ts'
 
 export interface BgpPreference {
@@ -31,7 +31,7 @@ export function bgpPreference(
   shared: SharedRoute | undefined,
 ): BgpPreference {
   const preferences = preferencesIn(state)
-  const rules = [...preferences.forwarding, ...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
+  const rules = [...preferences.forwarding, ...endpointRules(admitted, state)]
   const drained = drainReason(state.nodes.get(node), state.options)
   if (shared === undefined && !rules.some(rule => rule(node)))
     return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }
@@ -39,12 +39,13 @@ export function bgpPreference(
   const competing = () => candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
   const choice = shared?.choice ?? choose(new Set(competing()), rules)
   const passedOver = choice.passedOver.get(node)
-  const isTerminating = passedOver?.code === 'localEndpointsTerminating'
-  // A terminating Pod and the rules of a stopped kube-proxy may well work. A router without a route delivers nothing.
-  const mayServe = isTerminating || passedOver?.code === 'nodeNotForwarding'
+  // Other objections are only doubts: the node may well serve, and a router without a route delivers nothing.
+  const mayServe = passedOver !== undefined && passedOver.code !== 'cannotServeSharer'
   const isNeeded = mayServe && paths.isLastPath(node, choice.candidates)
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
-  const isLeaving = isTerminating && state.recentChanges?.(objectKey(passedOver.object!))?.leaving.has(node)
+  const isLeaving =
+    passedOver?.code === 'localEndpointsTerminating' &&
+    state.recentChanges?.(objectKey(passedOver.object!))?.leaving.has(node)
   if (passedOver !== undefined && !isLeaving && !isNeeded) {
     const leftOut = shared && whyLeftOut(shared.sharers.get(admitted.service.key)!, choice.candidates)
     return { withdrawn: leftOut ? [leftOut, passedOver] : [passedOver], lowered: [], warnings: [], dependsOn: 'all' }
@@ -54,6 +55,20 @@ export function bgpPreference(
     warnings: preferences.forwarding.some(rule => rule(node)) ? [noCandidateForwards(node)] : [],
     dependsOn: 'all',
   }
+}
+
+/** Whether a new or terminating endpoint may move the Service's route to this node, or away from it. */
+export function mayMoveRoute(admitted: Admitted, node: string, state: ClusterState): boolean {
+  if (!state.config.bgp?.advertisements.some(ad => ad.pools.has(admitted.pool.name))) return false
+  const rules = endpointRules(admitted, state)
+  if (rules.length === 0) return false
+  const nodes = servingEndpoints(admitted, state).flatMap(({ nodeName }) => nodeName ?? [])
+  return nodes.includes(node) && nodes.some(one => rules.some(rule => rule(one)))
+}
+
+function endpointRules(admitted: Admitted, state: ClusterState): Rule[] {
+  const preferences = preferencesIn(state)
+  return [...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
 }
 
 function loweredBy(...reasons: (Reason | undefined)[]): Reason[] {

@@ -1,6 +1,7 @@
 export * from './admission.ts'
 export { notAdvertised } from './advertised.ts'
 export * from './bgp.ts'
+export { mayMoveRoute } from './bgp-preference.ts'
 export { mayShareRoutes, SharedRoutes } from './bgp-sharing.ts'
 export * from './changes.ts'
 export * from './cluster-state.ts'

@@ -185,21 +185,28 @@ const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdra
     'a second router is down for all',
     {
       peers: [TOR, peer('off', '10.0.0.3')],
-      reports: { ...othersLack('off'), [FIRST]: { ...failed, downPeers: ['off'] } },
+      reports: { ...othersLack('off'), [FIRST]: { downPeers: ['off'] } },
     },
     'withdrawn',
   ],
 ]
-for (const [name, given, route] of ROUTERS)
-  test(`the route of a node that fails the check is ${route} if ${name}`, () => {
-    const nodes = NODES.map(node => aNode(node, { labels: { node } }))
-    const { routes } = decisions({ ...given, nodes, reports: { [FIRST]: failed, ...given.reports } }).bgp
-    const expected = { kept: [[]], lowered: [['65535:0']], withdrawn: [] }
-    assert.deepEqual(
-      routes.map(({ communities }) => communities.map(formatCommunity)),
-      expected[route],
-    )
-  })
+const FAULTS: Record<string, Given> = {
+  'fails the check': { reports: { [FIRST]: failed } },
+  'has a new endpoint': { service: LOCAL, gained: [FIRST] },
+  'has a terminating endpoint': { service: LOCAL, endpoints: terminating(FIRST) },
+}
+for (const [fault, withFault] of Object.entries(FAULTS))
+  for (const [name, given, route] of ROUTERS)
+    test(`the route of a node that ${fault} is ${route} if ${name}`, () => {
+      const nodes = NODES.map(node => aNode(node, { labels: { node } }))
+      const own = { ...withFault.reports?.[FIRST], ...given.reports?.[FIRST] }
+      const { routes } = decisions({ ...withFault, ...given, nodes, reports: { ...given.reports, [FIRST]: own } }).bgp
+      const expected = { kept: [[]], lowered: [['65535:0']], withdrawn: [] }
+      assert.deepEqual(
+        routes.map(({ communities }) => communities.map(formatCommunity)),
+        expected[route],
+      )
+    })
 
 test('the preferred node owns the address', () => {
   assert.deepEqual(orderOf({ service: preferring(THIRD) }), [THIRD])

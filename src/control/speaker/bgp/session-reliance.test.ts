@@ -4,11 +4,12 @@ import { type Admitted, admit, type ClusterState } from '../../../core/announcem
 import { aClusterState, anEndpoint, aService } from '../../../testing/cluster-state.ts'
 import { SessionReliance } from './session-reliance.ts'
 
-const READY = anEndpoint('ready')
-const TERMINATING = { ...anEndpoint('terminating'), terminating: true }
+const PORT = 31000
+const READY = anEndpoint('node-a')
+const TERMINATING = { ...anEndpoint('node-b'), terminating: true }
 
-function duringRollingUpdate({ node = 'ready', localTrafficPolicy = true, advertisedPool = 'p' }) {
-  const service = aService({ localTrafficPolicy })
+function duringRollingUpdate({ node = 'node-a', localTrafficPolicy = true, advertisedPool = 'p' }) {
+  const service = aService({ localTrafficPolicy, healthCheckNodePort: PORT })
   const cluster = aClusterState({ service, endpoints: [READY, TERMINATING] })
   const bgp = { advertisements: [{ pools: new Set([advertisedPool]) }] }
   const state = { ...cluster, config: { ...cluster.config, bgp } } as unknown as ClusterState
@@ -19,7 +20,7 @@ function duringRollingUpdate({ node = 'ready', localTrafficPolicy = true, advert
 }
 
 for (const [name, given] of Object.entries({
-  'a node without an endpoint': { node: 'other' },
+  'a node without an endpoint': { node: 'node-c' },
   'a Service with policy Cluster': { localTrafficPolicy: false },
   'a pool without a BGPAdvertisement': { advertisedPool: 'other' },
 }))
@@ -37,3 +38,14 @@ for (const [name, change] of Object.entries({
     reliance.update({ ...state, ...change })
     assert.equal(reliance.exists, false)
   })
+
+test('a new endpoint on another node needs published sessions while kube-proxy has not confirmed it', () => {
+  const { reliance, state } = duringRollingUpdate({})
+  const report = { forwarding: 'confirmed', failingPorts: [PORT], drainCordoned: false } as const
+  reliance.update({
+    ...state,
+    endpointsOf: () => [READY, anEndpoint('node-b')],
+    reports: new Map([['node-b', report]]),
+  })
+  assert.equal(reliance.exists, true)
+})

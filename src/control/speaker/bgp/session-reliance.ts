@@ -1,21 +1,23 @@
 /** Whether another node may withdraw a route because it relies on this node's sessions. */
-import { type Admitted, type ClusterState, mayShareRoutes } from '../../../core/announcement/index.ts'
+import { type Admitted, type ClusterState, mayMoveRoute, mayShareRoutes } from '../../../core/announcement/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 
 export class SessionReliance {
   exists = false
   readonly #node: string
   readonly #listeners = new Listeners()
-  /** By key, the Services whose route may move from a terminating endpoint, either to or from this node. */
+  /** By key, the Services whose route may move to this node or away from it. */
   readonly #moving = new Map<string, Admitted>()
 
   constructor(node: string) {
     this.#node = node
   }
 
+  /** This ignores whether the node announces: that depends on the published sessions, so the route would flap. */
   note(admitted: Admitted, state: ClusterState): void {
-    if (this.#mayMove(admitted, state)) this.#moving.set(admitted.service.key, admitted)
-    else this.#moving.delete(admitted.service.key)
+    const { key } = admitted.service
+    if (mayMoveRoute(admitted, this.#node, state) && hasAddress(admitted, state)) this.#moving.set(key, admitted)
+    else this.#moving.delete(key)
   }
 
   /** Call it after the changed Services have been noted. It also forgets those that were deleted. */
@@ -30,12 +32,8 @@ export class SessionReliance {
   subscribe(listener: () => void): () => void {
     return this.#listeners.add(listener)
   }
+}
 
-  /** This ignores whether the node announces: that depends on the published sessions, so the route would flap. */
-  #mayMove({ service, pool, addresses }: Admitted, { config, endpointsOf, holdersOf }: ClusterState): boolean {
-    if (!service.localTrafficPolicy || !config.bgp?.advertisements.some(ad => ad.pools.has(pool.name))) return false
-    const endpoints = endpointsOf(service.key)
-    if (!endpoints.some(one => one.terminating) || !endpoints.some(one => one.nodeName === this.#node)) return false
-    return addresses.some(address => [...holdersOf(address)].some(({ key }) => key === service.key))
-  }
+function hasAddress({ service, addresses }: Admitted, state: ClusterState): boolean {
+  return addresses.some(address => [...state.holdersOf(address)].some(({ key }) => key === service.key))
 }

@@ -81,7 +81,7 @@ export class ForwardingCheck implements Task {
     this.#subscriptions = [
       membership.subscribe(changed),
       lifecycle.subscribe(['isolation'], changed),
-      sessions.reliance.subscribe(() => this.#pollSessions()),
+      sessions.reliance.subscribe(() => this.#publish()),
     ]
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
@@ -226,7 +226,7 @@ export class ForwardingCheck implements Task {
 
   /**
    * Each change of a report makes all speakers decide again, so sessions are published only while a node fails the
-   * check or is about to, or while the route of a shared address or of a terminating Pod depends on them.
+   * check or is about to, or while the route of a shared address or of a changing endpoint depends on them.
    */
   #sessionsMatter(): boolean {
     if (this.#options.sessions.reliance.exists) return true
