@@ -130,6 +130,8 @@ describe('a graceful restart of the owner', { skip }, () => {
       injectFault: async node => {
         await lab.stopSpeaker(node)
         await isChecked(node)
+        // The link goes first. Otherwise a probe may find the ports closed, which is another reason to move clients.
+        await lab.cut(node)
         await lab.kill(node)
       },
     })
