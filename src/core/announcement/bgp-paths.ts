@@ -4,7 +4,7 @@ import { selects } from '../labels.ts'
 import { memoizedByName } from '../memoized.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { isPeerDown } from './node-report.ts'
+import { isPeerDown, reportsSessions } from './node-report.ts'
 
 export class BgpPaths {
   readonly #admitted: Admitted
@@ -23,9 +23,11 @@ export class BgpPaths {
     return this.#pathsOf(node).some(({ isUp }) => isUp)
   }
 
-  /** Whether a router gets a route from this node that it gets from none of the others. */
+  /** Whether a router gets a route from this node that it is not known to get from any of the others. */
   isLastPath(node: string, others: Iterable<string>): boolean {
-    const remaining = [...others].flatMap(other => this.#pathsOf(other)).filter(({ isUp }) => isUp)
+    const { reports } = this.#state
+    const reporting = [...others].filter(other => reports === undefined || reportsSessions(reports.get(other)))
+    const remaining = reporting.flatMap(other => this.#pathsOf(other)).filter(({ isUp }) => isUp)
     const own = this.#pathsOf(node)
     const last = own.filter(
       ({ peer, family }) => !remaining.some(path => path.family === family && isSameRouter(path.peer, peer)),

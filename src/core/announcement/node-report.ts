@@ -28,7 +28,7 @@ export interface NodeReport {
   readonly ignoresLinkPrefix?: true
   /**
    * Its speaker is of a release that reads the controller's records only from a Service's annotations. These releases
-   * also ignore `metallb.io/share-local-services`.
+   * also ignore `metallb.io/share-local-services`, and publish no `downPeers` while all nodes pass the check.
    */
   readonly ignoresStatusRecords?: true
   /**
@@ -59,6 +59,11 @@ export function peerTag(name: string): string {
 
 export function isPeerDown(report: NodeReport | undefined, name: string): boolean {
   return report?.downPeers?.some(tag => tag === ALL_PEERS || tag === peerTag(name)) ?? false
+}
+
+/** Whether the speaker publishes `downPeers` whenever the route of another node depends on its sessions. */
+export function reportsSessions(report: NodeReport | undefined): boolean {
+  return report !== undefined && !report.ignoresStatusRecords
 }
 
 export function passesCheck(report: NodeReport | undefined): boolean {

@@ -172,6 +172,7 @@ for (const [name, given, layer2, bgp] of CASES)
 
 const EDGE = peer('edge', '10.0.0.2', FIRST)
 const othersLack = (name: string) => ({ [SECOND]: { downPeers: [name] }, [THIRD]: { downPeers: [name] } })
+const OTHERS_OF_0_2 = { [SECOND]: { ignoresStatusRecords: true }, [THIRD]: { ignoresStatusRecords: true } } as const
 
 const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdrawn'][] = [
   ['no other node has a peer', { peers: [EDGE] }, 'kept'],
@@ -180,6 +181,7 @@ const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdra
   ['the sessions of the others are down', { reports: othersLack('tor') }, 'kept'],
   ['the others have no BGP configuration', { reports: othersLack('*') }, 'kept'],
   ['one of its routers has no other node', { peers: [EDGE, TOR] }, 'lowered'],
+  ['the others are of 0.2.0, which does not always report its sessions', { reports: OTHERS_OF_0_2 }, 'lowered'],
   ['another BGPPeer has the same router', { peers: [EDGE, peer('same', '10.0.0.2', SECOND)] }, 'withdrawn'],
   [
     'a second router is down for all',
@@ -228,11 +230,16 @@ test('a drained owner says which speakers keep it from being deprioritized', () 
   assert.match(reason!.message, new RegExp(`still announces, because the speakers on ${THIRD} are upstream's`))
 })
 
-test('a route to terminating endpoints has the graceful shutdown community before it is withdrawn', () => {
-  const { bgp } = decisions({ service: LOCAL, endpoints: terminating(FIRST), leaving: [FIRST] })
-  assert.deepEqual(bgp.routes[0]?.communities.map(formatCommunity), ['65535:0'])
-  assert.equal(bgp.reasons()[1]?.code, 'localEndpointsTerminating')
-})
+for (const [when, given] of Object.entries<Given>({
+  'before it is withdrawn': { leaving: [FIRST] },
+  'without memberlist': { members: undefined },
+  "beside upstream's speakers": { reports: { [SECOND]: null, [THIRD]: null } },
+}))
+  test(`a route to terminating endpoints has the graceful shutdown community ${when}`, () => {
+    const { bgp } = decisions({ service: LOCAL, endpoints: terminating(FIRST), ...given })
+    assert.deepEqual(bgp.routes[0]?.communities.map(formatCommunity), ['65535:0'])
+    assert.equal(bgp.reasons()[1]?.code, 'localEndpointsTerminating')
+  })
 
 test('a shared address stays on the only node that serves both Services, although one endpoint is terminating', () => {
   const other = { ...LOCAL, key: 'default/other', name: 'other' }

@@ -52,6 +52,12 @@ test('a node whose only Pod is terminating keeps its route on a router that has 
   await trial.throughout(10_000, hasRoute)
 })
 
+test("a node whose only Pod is terminating does not rely on the sessions of upstream's speakers", async () => {
+  const trial = await Trial.start(3, { services: [LOCAL], bgpNodes: NODES, upstream: ['node2', 'node3'] })
+  trial.terminatePod(LOCAL, 'node1')
+  await trial.throughout(10_000, () => nextHops(trial).join() === 'node1')
+})
+
 test('a router that is down for all nodes does not keep the route to a terminating Pod', async () => {
   const trial = await Trial.start(3, { services: [LOCAL], bgpNodes: NODES })
   trial.world.kube.put(bgpPeers, peerObject('client', NODES))
