@@ -1,6 +1,6 @@
 /** A rollout stops at the first speaker that cannot load its configuration, and the only route is never withdrawn. */
 import assert from 'node:assert/strict'
-import { after, before, describe, test } from 'node:test'
+import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { LEAVING_MS } from '../../src/control/speaker/announce/recent-changes.ts'
 import { serviceYaml } from '../e2e/harness.ts'
@@ -142,27 +142,45 @@ describe('faults that MetalLB must not spread', () => {
     t.diagnostic(summary)
   })
 
-  test('the only node with a session keeps its route to a terminating Pod', async t => {
-    const others = plan.nodes.filter(({ name }) => name !== 'node3')
+  const nextHopsOf = async (address: string) =>
+    ((await frr.table('ipv4'))[`${address}/32`] ?? []).map(({ peerId }) => peerId).sort()
+  const others = plan.nodes.filter(({ name }) => name !== 'node3')
+
+  /** Creates a Service with policy Local, and deletes its Pod on node3 while the other nodes have no session. */
+  async function servesFromTerminatingPod(t: TestContext, name: string): Promise<string> {
     const shutdown = others.map(({ address }) => `neighbor ${address} shutdown`)
     const configureRouter = (lines: string[]) => frr.ask('configure terminal', 'router bgp 64513', ...lines)
-    await apply(webServers('local') + dualStackService('local', 'local', 'bgp', 'Local'))
-    t.after(() => kubectl('delete', '--namespace=default', 'service/local', 'daemonset/local'))
-    const address = (await addressesOf('local'))[0]!
-    const nextHops = async () => ((await frr.table('ipv4'))[`${address}/32`] ?? []).map(({ peerId }) => peerId).sort()
-    await until(async () => (await nextHops()).length === NODES.length, 'a route from each node')
+    await apply(webServers(name) + dualStackService(name, name, 'bgp', 'Local'))
+    t.after(() => kubectl('delete', '--namespace=default', `service/${name}`, `daemonset/${name}`))
+    const address = (await addressesOf(name))[0]!
+    await until(async () => (await nextHopsOf(address)).length === NODES.length, 'a route from each node')
     await configureRouter(shutdown)
     await hasRoutesFrom('ipv4', ['node3'])
     await reach(address)
     const summary = await noRequestFails([address], async () => {
       // As process 1, the web server ignores SIGTERM and serves until the end of the grace period.
-      const pod = ['pod', '--namespace=default', '--selector=app=local', '--field-selector=spec.nodeName=node3']
+      const pod = ['pod', '--namespace=default', `--selector=app=${name}`, '--field-selector=spec.nodeName=node3']
       await kubectl('delete', ...pod, '--grace-period=60', '--wait=false')
       await sleep(2 * LEAVING_MS)
     }).finally(() => configureRouter(shutdown.map(line => `no ${line}`)))
     t.diagnostic(summary)
+    return address
+  }
+
+  test('the only node with a session keeps its route to a terminating Pod', async t => {
+    const address = await servesFromTerminatingPod(t, 'local')
     const ready = others.map(one => one.address).join()
-    await until(async () => (await nextHops()).join() === ready, 'routes only to the ready Pods')
+    await until(async () => (await nextHopsOf(address)).join() === ready, 'routes only to the ready Pods')
+  })
+
+  test('without memberlist, a node keeps its route to a terminating Pod', async t => {
+    await kubectl('set', 'env', 'daemonset/speaker', 'METALLB_ML_BIND_ADDR-')
+    t.after(async () => {
+      await kubectl('rollout', 'undo', 'daemonset/speaker')
+      await rolledOut()
+    })
+    await rolledOut()
+    await servesFromTerminatingPod(t, 'no-memberlist')
   })
 
   test('the only node with a peer keeps its route when its kube-proxy stops', async t => {
