@@ -137,10 +137,11 @@ test('after a partition a node announces again only when it has given up the add
 
 /** node1 and node2 return together, and reach the last node only a moment later. */
 for (const [kind, count, awayMs, laterMs] of [
+  ['link-down', 3, 1400, 300],
   ['link-down', 5, 1500, 600],
   ['partition', 3, 25_000, 300],
 ] as const)
-  test(`two nodes that return from ${kind} take no client of a node that both still miss`, async () => {
+  test(`two of ${count} nodes that return from ${kind} take no client of a node that both still miss`, async () => {
     const trial = await Trial.start(count)
     const before = trial.owners
     const returning = ['node1', 'node2']

@@ -43,7 +43,7 @@ export function peerFactsOf(
     // A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive.
     // So may be one that memberlist still lists, because the speaker that confirms its silence may be returning too.
     hasFoundAll:
-      ![...statuses.values()].includes('silent') &&
+      ![...statuses.values()].some(status => status === 'unconfirmed' || status === 'silent') &&
       unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
     hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
     isPair: reached.length === 1,

@@ -48,6 +48,15 @@ test('a silent speaker that memberlist still lists is not accounted for, althoug
   assert.equal(setup.membership.peers().hasFoundAll, true)
 })
 
+test('a listed speaker that only this one misses is not found until its heartbeats arrive', async () => {
+  const setup = await new MembershipSetup().start()
+  setup.hear('c', 'alive')
+  setup.hear('b', 'dead')
+  assert.equal(setup.membership.peers().hasFoundAll, false)
+  setup.hear('b', 'alive')
+  assert.equal(setup.membership.peers().hasFoundAll, true)
+})
+
 test('without heartbeats, a loss is unconfirmed until memberlist lists all that have a Pod', async () => {
   const setup = await new MembershipSetup({}, 2).start('ab')
   assert.equal(setup.membership.peers().hasUnconfirmedLoss, true)
