@@ -235,6 +235,14 @@ guarantee('connections-stay', (breaks, holds) => {
   ])
   breaks('it breaks in a rollout', [during(30, 40, 'rollout'), replaced(32, second), replaced(38, first), reset])
   holds('its node loses its link', [during(39, 45, 'link-down', [first]), reset])
+  const stoppedRollout = [during(20, 21, 'rollout'), replaced(20, first), during(21, 60, 'invalid-configuration')]
+  const lateReset = at(60.1, { kind: 'reset', address })
+  breaks('it breaks when a stopped rollout goes on', [...stoppedRollout, lateReset])
+  holds('the address only then returns from a failover', [
+    during(15, 20, 'link-down', [first]),
+    ...stoppedRollout,
+    lateReset,
+  ])
   holds('its Pod goes', [frozen, endpoints(39, first, second), reset])
   holds('two speakers are absent', [frozen, replaced(38, second), reset])
   breaks('another speaker has woken a second before', [during(30, 38, 'speaker-frozen', [second]), frozen, reset])

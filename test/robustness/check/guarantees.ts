@@ -114,7 +114,7 @@ function connectionsStay(run: Run, { service, address }: Subject): Judge {
   const hasWoken = byNode(run, node =>
     throughout(run.moments, [boundMs('waking'), 0], ({ faults }) => !faults.hit(node, 'speaker-frozen')),
   )
-  const applies = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], (moment, i) => {
+  const isCalm = run.moments.map((moment, i) => {
     const { event, faults, nodes, lateNodes, clockMs } = moment
     const forwards = (node: string) =>
       hasRules(node, moment) &&
@@ -135,8 +135,29 @@ function connectionsStay(run: Run, { service, address }: Subject): Judge {
       (absent.length === 0 || service.policy === 'Cluster' || moment.endpoints[service.name]?.length !== 1)
     )
   })
-  return ({ event }, i) =>
-    applies[i] ? problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke') : undefined
+  const staysCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], (_, i) => isCalm[i]!)
+  const isBack = byNode(run, node => hasRecovered(node, run, isCalm))
+  return ({ event }, i) => {
+    if (!staysCalm[i] || !all.every(node => isBack[node]![i])) return undefined
+    return problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke')
+  }
+}
+
+/**
+ * For each moment: whether the node has been established since the last disturbance. Until then it may still take
+ * back addresses that it has lost in a failover, which breaks their connections.
+ */
+function hasRecovered(node: string, { moments }: Run, isCalm: readonly boolean[]): boolean[] {
+  const isEstablished = throughout(
+    moments,
+    [boundMs('established'), 0],
+    (moment, i) => isCalm[i]! && isHealthy(node, moment),
+  )
+  let isBack = true
+  return moments.map((_, i) => {
+    isBack = isCalm[i]! && (isBack || isEstablished[i]!)
+    return isBack
+  })
 }
 
 function safeRollout(run: Run, { address }: Subject): Judge {
