@@ -11,13 +11,13 @@ import type {
 } from '../../ports/index.ts'
 import { Broadcasts } from './broadcasts.ts'
 import type { MemberlistConfig, ProbeTiming } from './config.ts'
+import { directReceivers } from './direct-receivers.ts'
 import type { EnvelopeOptions, Keyring } from './envelope/index.ts'
 import { PacketError } from './errors.ts'
 import { Gossip } from './gossip.ts'
 import { addrBytes, addressOf, isPresent, type Member, sameBytes } from './member.ts'
 import { Members } from './members.ts'
 import {
-  type Alive,
   encodeMessage,
   type IndirectPing,
   type Message,
@@ -69,8 +69,6 @@ export interface MemberlistOptions {
 
 /** [PMin, PMax, PCur] */
 const PROTOCOL = [1, 5, 2] as const
-/** All nodes miss one that returns from a failure, and each would send its news to all others. */
-const MAX_PASSED_ON = 8
 /** Printable ASCII, no longer than a DNS name. */
 const PRINTABLE = /^[!-~]{1,253}$/
 
@@ -107,7 +105,7 @@ export class Memberlist {
       broadcast: (subject, message, finished) => {
         this.#broadcasts.add(subject, encodeMessage(message), finished)
         this.#gossip.updatesQueued()
-        if (message.kind === 'alive' && subject !== name) this.#passOn(message)
+        if (subject !== name) this.#passOn(message)
       },
       ...(options.changed && { changed: options.changed }),
       event: (kind, { name: node, address }) => options.event?.({ kind, node, address: formatAddress(address) }),
@@ -269,12 +267,10 @@ export class Memberlist {
       this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
   }
 
-  /** This node may be the only path between the two, and gossip misses a node now and then. */
-  #passOn(message: Alive): void {
+  #passOn(message: Message): void {
     const { misses } = this.#options
     if (misses === undefined) return
-    const receivers = this.present().filter(({ name }) => misses(name, message.node))
-    for (const member of receivers.slice(0, MAX_PASSED_ON)) this.#packets.sendAlone(member, message)
+    for (const member of directReceivers(message, this.present(), misses)) this.#packets.sendAlone(member, message)
   }
 
   get #source(): Source {
