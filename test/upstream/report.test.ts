@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { failuresOf, rowsOf, toleratedOf } from './report.ts'
-import { type EventResult, type Measurement, outagesOf } from './results.ts'
+import { type EventResult, type Measurement, type Outage, outagesOf } from './results.ts'
 
 /** An outage in which every nth connection fails. */
 const failing = (seconds: number, nth = 1) =>
@@ -15,6 +15,8 @@ function resultOf(upstream: Partial<Measurement>, ours: Partial<Measurement>): E
   ]
   return { cluster: 'workers', event: 'hang', phases: [{ name: 'event', startedAt: '', seconds: 30, measurements }] }
 }
+
+const withCluster = (ipv4: Outage[]) => ({ policy: 'Cluster', outages: { ipv4 } }) as const
 
 const SIX_SECONDS = { outages: { ipv4: failing(6) } }
 const KEPT = { open: { reset: 0, hung: 0 } }
@@ -31,6 +33,9 @@ const CASES: [name: string, upstream: Partial<Measurement>, ours: Partial<Measur
     { outages: { ipv4: failing(30) } },
     /300 new/,
   ],
+  ['a dead Pod that chance hides from upstream for 3 s', withCluster(failing(27, 3)), withCluster(failing(30, 3))],
+  ['a dead Pod that is used 6 s longer', withCluster(failing(24, 3)), withCluster(failing(30, 3)), /failed for 29/],
+  ['a full outage of 3 s with policy Cluster', withCluster([]), withCluster(failing(3)), /30 new/],
   ['a reset where upstream keeps connections', KEPT, RESET, /5 open connections were reset/],
   ['a hang where upstream resets', RESET, HUNG, /5 open connections hang/],
   ['a reset where upstream hangs', HUNG, RESET],

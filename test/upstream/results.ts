@@ -25,6 +25,8 @@ export const HOLD_TIME_SECONDS = 9
 const MAX_GAP_MS = 2000
 /** A hold timer runs from the last keepalive, so chance adds up to a third of the hold time. */
 const MARGIN_SECONDS: Record<Protocol, number> = { layer2: 2, bgp: 2 + HOLD_TIME_SECONDS / 3 }
+/** With one dead Pod of three, all connections of 2 s succeed by chance in about 3 % of the outages of 30 s. */
+const LEAST_MARGIN_SECONDS = { Local: 0, Cluster: 4 }
 /** In outages of equal length, chance decides how many connections meet the dead Pod or next hop. */
 const MARGIN_FACTOR = 1.5
 /** With policy Cluster, any node sends a random share of the connections to a dead Pod, where they hang. */
@@ -115,7 +117,7 @@ function whyNewConnectionsAreWorse(ours: Measurement, upstream: Measurement): Di
   return Object.entries(ours.outages).flatMap(([address, own], family): Difference | [] => {
     const theirs = families[family] ?? families[0]!
     const extraSeconds = secondsOf(own) - secondsOf(theirs)
-    if (extraSeconds > margin)
+    if (extraSeconds > Math.max(margin, LEAST_MARGIN_SECONDS[ours.policy]))
       return {
         figure: 'outage',
         extraSeconds,
