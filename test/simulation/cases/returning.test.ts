@@ -85,6 +85,17 @@ test('with --hold-down, nothing moves after the ports of a switch have returned 
   await trial.expectNoMove(40_000)
 })
 
+test('with --hold-down, the only active speaker keeps its addresses when the others get a configuration', async () => {
+  const trial = await Trial.start(3, { holdDownSeconds: 2 })
+  const before = trial.owners
+  const repair = trial.fault('invalid-configuration', [])
+  await trial.during(5000, 'speaker-killed', OTHERS)
+  await trial.world.run(15_000)
+  repair()
+  await trial.throughout(4000, () => trial.used.every((node, i) => before[i] !== 'node1' || node === 'node1'))
+  assert.deepEqual(trial.owners, before)
+})
+
 test('a node in a minority leaves its addresses to the one node that still reaches it', async () => {
   const trial = await Trial.start(5, { requireMajority: true })
   trial.fault('node-excluded', trial.except('node1', 'node2'))

@@ -12,7 +12,8 @@ export function nextHoldDown(before: HoldDown, facts: Facts): HoldDown {
   const interfaces = new Map([...before.interfaces.keys(), ...usable].map(name => [name, usable.includes(name)]))
   const state = { ...before, interfaces }
   // Memberlist forgets dead nodes, after which this one misses nobody.
-  if (facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)) return { ...state, at: 'away' }
+  const isAlone = !facts.isAnotherActive && !facts.isAnotherStarting
+  if (facts.reach === 'none' || (before.at === 'away' && isAlone)) return { ...state, at: 'away' }
 
   const isSearching = nowMs - before.sinceMs < DURATIONS.search
   const wasAway = before.at === 'away' || (isSearching && before.wasAway)
