@@ -28,10 +28,13 @@ function during(from: number, to: number, kind: FaultKind, on: string[] = [], to
 }
 
 type Events = readonly (Event | Event[])[]
-type Setting = Partial<Options & Pick<WatchedService, 'protocol' | 'policy'>>
+type Setting = Partial<Options & Pick<WatchedService, 'protocol' | 'policy' | 'sharer'>>
 
 /** Two minutes of one Service that `first` announces. */
-function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ...options }: Setting = {}): History {
+function historyOf(
+  events: Events,
+  { protocol = 'layer2', policy = 'Cluster', sharer, ...options }: Setting = {},
+): History {
   const start = [assigned(0, 'web', address), endpoints(0, ...NODES), announced(0, first), connects(0, true)]
   return {
     command: '--seed=7',
@@ -46,7 +49,7 @@ function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ..
       hasHealthPort: true,
       ...options,
     },
-    services: [{ name: 'web', protocol, policy, addresses: [address] }],
+    services: [{ name: 'web', protocol, policy, sharer, addresses: [address] }],
     events: [...start, ...events.flat(), at(120, { kind: 'status', isClean: true, output: '' })].sort(
       (a, b) => a.at - b.at,
     ),
@@ -186,6 +189,11 @@ guarantee('no-withdrawal', (breaks, holds) => {
     announced(30),
     announced(33, first),
   ])
+  const leaves = [during(25, 40, 'kube-proxy-stopped', [first]), announced(31, second), announced(41, first)]
+  const sharer = { name: 'local', isOlder: false }
+  const sharerOn = (seconds: number) => at(seconds, { kind: 'endpoints', service: sharer.name, nodes: NODES })
+  breaks('a shared address leaves while kube-proxy restarts', [sharerOn(0), ...leaves], { sharer })
+  holds('that kube-proxy has missed a Pod of the Local Service', [sharerOn(30), ...leaves], { sharer })
   breaks('the owner is silent for 3 s', [announced(30), announced(33, first)])
   const returns = [...during(1, 30, 'link-down', [first]), announced(2, second), announced(30.1)]
   holds('the preferred node catches up for 3 s', [returns, announced(33, first)])

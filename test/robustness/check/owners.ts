@@ -121,7 +121,8 @@ export function noFailBack(run: Run, subject: Subject): Judge {
 function isFit(node: string, service: WatchedService, moment: Moment, run: Run): boolean {
   if (moment.lateNodes.includes(node) || moment.faults.hit(node, 'node-drained')) return false
   const lacksRule = !moment.faults.runsKubeProxy(node) && moment.nodes[node]!.proxyView.missed.includes(service.name)
-  if (service.policy === 'Local' && lacksRule) return false
+  const needsLocalPod = service.policy === 'Local' || service.sharer !== undefined
+  if (needsLocalPod && lacksRule) return false
   return canServe(node, service, moment, run) && passesCheck(node, moment)
 }
 
