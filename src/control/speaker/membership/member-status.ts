@@ -57,14 +57,18 @@ export function combine(
     const evidence = member.heartbeats ? direct.get(node) : undefined
     const { joining } = statusFrom(member, evidence)
     const status = evidence ? statusOf(evidence, member.suspect, node, input, before?.get(node)) : 'listed'
-    // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
-    const isMissed = status === 'silent' || status === 'unconfirmed'
     // The speaker that confirmed the silence may have failed too, and one that joins later has never heard the node.
-    const isStillSilent = isMissed && (member.suspect || missesAll) && before?.get(node) === 'silent'
-    if (joining) statuses.set(node, isMissed ? 'silent' : 'joining')
+    const isStillSilent = isMissed(status) && (member.suspect || missesAll) && before?.get(node) === 'silent'
+    // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
+    if (joining) statuses.set(node, isMissed(status) ? 'silent' : 'joining')
     else statuses.set(node, isStillSilent ? 'silent' : status)
   }
   return statuses
+}
+
+/** The node's heartbeats do not arrive here, and nothing shows that it is alive. */
+export function isMissed(status: MemberStatus): boolean {
+  return status === 'silent' || status === 'unconfirmed'
 }
 
 const isGone = (evidence?: DirectEvidence) => evidence?.state === 'dead' || evidence?.state === 'left'

@@ -1,7 +1,7 @@
 /** Sums up the other speakers for the lifecycle of this one. */
 import type { PeerFacts } from '../../../ports/index.ts'
 import type { HealthSources } from './member-health.ts'
-import type { MemberStatus } from './member-status.ts'
+import { isMissed, type MemberStatus } from './member-status.ts'
 
 /** A speaker that knows of no other one. */
 export const ALONE: PeerFacts = {
@@ -43,7 +43,7 @@ export function peerFactsOf(
     // A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive.
     // So may be one that memberlist still lists, because the speaker that confirms its silence may be returning too.
     hasFoundAll:
-      ![...statuses.values()].some(status => status === 'unconfirmed' || status === 'silent') &&
+      ![...statuses.values()].some(isMissed) &&
       unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
     hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
     isPair: reached.length === 1,
