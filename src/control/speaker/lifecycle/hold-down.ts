@@ -4,16 +4,17 @@
  * period ended would take every address.
  */
 import { DURATIONS, MAX_HOLD_FACTOR } from './durations.ts'
-import type { Facts, HoldDown } from './state.ts'
+import { type Facts, type HoldDown, INITIAL, type State } from './state.ts'
 
-export function nextHoldDown(before: HoldDown, facts: Facts): HoldDown {
+export function nextHoldDown({ phase, holdDown }: State, facts: Facts): HoldDown {
+  // The first period begins when the start ends. A speaker that has yet to announce is no reason to hold others.
+  const before = phase.at === 'running' ? holdDown : INITIAL.holdDown
   const { holdDownMs, nowMs, usableInterfaces: usable } = facts
   if (holdDownMs === 0) return before
   const interfaces = new Map([...before.interfaces.keys(), ...usable].map(name => [name, usable.includes(name)]))
   const state = { ...before, interfaces }
   // Memberlist forgets dead nodes, after which this one misses nobody.
-  const isAlone = !facts.isAnotherActive && !facts.isAnotherStarting
-  if (facts.reach === 'none' || (before.at === 'away' && isAlone)) return { ...state, at: 'away' }
+  if (facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)) return { ...state, at: 'away' }
 
   const isSearching = nowMs - before.sinceMs < DURATIONS.search
   const wasAway = before.at === 'away' || (isSearching && before.wasAway)

@@ -26,7 +26,7 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
     reclaims: before.reclaims && input !== 'reclaimed all',
     releaseUntilMs: nextRelease(before, facts, input),
     routers: nextRouters(before, facts),
-    holdDown: nextHoldDown(before.holdDown, facts),
+    holdDown: nextHoldDown(before, facts),
     reannouncement,
   }
   const effects = [...startEffects, ...announceEffects]

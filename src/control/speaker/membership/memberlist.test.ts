@@ -378,8 +378,8 @@ test('a node that joins stable ones is held, and none is held when all start tog
   const HOLD_MS = 30_000
   const start = (node: Name) =>
     net.speaker(node).then(one => {
-      startLifecycle({ node, membership: one.speaker, clock: net.clock, holdDownMs: HOLD_MS })
-      void one.speaker.whenJoined().then(() => one.speaker.activate())
+      const lifecycle = startLifecycle({ node, membership: one.speaker, clock: net.clock, holdDownMs: HOLD_MS })
+      void one.speaker.whenJoined().then(() => lifecycle.send('decided'))
       return one
     })
   const [a, b] = [await start('a'), await start('b')]
