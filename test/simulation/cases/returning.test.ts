@@ -85,14 +85,31 @@ test('with --hold-down, nothing moves after the ports of a switch have returned 
   await trial.expectNoMove(40_000)
 })
 
-test('with --hold-down, the only active speaker keeps its addresses when the others get a configuration', async () => {
-  const trial = await Trial.start(3, { holdDownSeconds: 2 })
+for (const [title, killed] of [
+  ['the others get', []],
+  ['one dies and the others get', ['node4']],
+] as const)
+  test(`with --hold-down, the only active speaker keeps its addresses when ${title} a configuration`, async () => {
+    const trial = await Trial.start(4, { holdDownSeconds: 2 })
+    const before = trial.owners
+    const repair = trial.fault('invalid-configuration', [])
+    await trial.during(5000, 'speaker-killed', trial.except('node1'))
+    await trial.world.run(15_000)
+    trial.fault('speaker-killed', killed)
+    await trial.world.run(2500)
+    repair()
+    await trial.throughout(4000, () => trial.used.every((node, i) => before[i] !== 'node1' || node === 'node1'))
+    await trial.within(0, () => trial.owners.every((node, i) => before[i] === 'node4' || node === before[i]))
+  })
+
+test('nodes that regain the majority together take no addresses of one another', async () => {
+  const trial = await Trial.start(5, { requireMajority: true })
   const before = trial.owners
-  const repair = trial.fault('invalid-configuration', [])
-  await trial.during(5000, 'speaker-killed', OTHERS)
-  await trial.world.run(15_000)
-  repair()
-  await trial.throughout(4000, () => trial.used.every((node, i) => before[i] !== 'node1' || node === 'node1'))
+  const stayed = ['node1', 'node2']
+  await trial.during(5000, 'speaker-killed', trial.except(...stayed))
+  assert.ok(trial.owners.every(owner => owner === ''))
+  const isRight = (owner: string, i: number) => !stayed.includes(before[i]!) || ['', before[i]].includes(owner)
+  await trial.throughout(8000, () => trial.owners.every(isRight))
   assert.deepEqual(trial.owners, before)
 })
 
@@ -102,6 +119,16 @@ test('a node in a minority leaves its addresses to the one node that still reach
   trial.fault('partition', ['node1'], trial.except('node1', 'node2'))
   await trial.world.run(100)
   await trial.expectOwners(1500, 'node2')
+})
+
+test('a node that regains the majority takes the addresses of one that stays in a minority', async () => {
+  const trial = await Trial.start(5, { requireMajority: true })
+  const rest = trial.except('node1', 'node2')
+  trial.fault('node-excluded', rest)
+  trial.fault('partition', ['node1'], rest)
+  await trial.during(3000, 'partition', ['node2'], rest)
+  await trial.expectOwners(0, '')
+  await trial.expectOwners(2500, 'node2')
 })
 
 test('a restart of kube-proxy moves nothing while half of the nodes are dead', async () => {

@@ -49,8 +49,13 @@ export interface View extends MemberHealth {
    */
   readonly expected: ReadonlySet<string>
   readonly minority?: Minority | undefined
+  /** Until when no other node counts as held. */
+  readonly ignoresHeldUntilMs?: number | undefined
   readonly peers: PeerFacts
 }
+
+/** Nodes that regain the majority together have told one another after this time. */
+const MAJORITY_NEWS_MS = 1000
 
 export function firstView(self: string): View {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
@@ -86,16 +91,19 @@ export function viewOf(known: Known, before: View): View {
     nowMs,
     limitMs: absenceMs,
   })
+  const minority = majority?.minority(statuses)
+  const ignoresHeldUntilMs = ignoresHeldUntil(nowMs, minority, before)
   return {
     listed,
     statuses,
     members,
     ...health,
-    held: keepSet(before.held, heldOf(listed, direct)),
+    held: keepSet(before.held, ignoresHeldUntilMs === undefined ? heldOf(listed, direct) : new Set()),
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
     pendingReturns: pending,
     expected: expectedOf(known, members, before.expected),
-    minority: majority?.minority(statuses),
+    minority,
+    ignoresHeldUntilMs,
     peers: peerFactsOf(known, {
       statuses,
       members,
@@ -104,6 +112,15 @@ export function viewOf(known: Known, before: View): View {
       hasLostAny: known.gone.size > 0,
     }),
   }
+}
+
+/**
+ * Nodes in a minority say that they are held. When the majority returns, each learns that before it hears from the
+ * others, and so does a speaker whose start completes it. By their last word it would take all their addresses.
+ */
+function ignoresHeldUntil(nowMs: number, minority: Minority | undefined, before: View): number | undefined {
+  if (before.minority !== undefined && minority === undefined) return nowMs + MAJORITY_NEWS_MS
+  return nowMs < (before.ignoresHeldUntilMs ?? -Infinity) ? before.ignoresHeldUntilMs : undefined
 }
 
 /**
@@ -121,6 +138,7 @@ function expectedOf(known: Known, members: ReadonlySet<string>, before: Readonly
 export function nextReviewMs(known: Known, view: View): number | undefined {
   const ends = [...view.absentSpeakers.values()].map(since => since + known.absenceMs - known.nowMs)
   for (const since of view.pendingReturns.values()) ends.push(since + FIRST_CHECK_MS - known.nowMs)
+  if (view.ignoresHeldUntilMs !== undefined) ends.push(view.ignoresHeldUntilMs - known.nowMs)
   const review = reviewMs(known)
   if (review !== undefined) ends.push(review)
   return ends.length === 0 ? undefined : Math.min(...ends)
