@@ -198,6 +198,12 @@ guarantee('no-withdrawal', (breaks, holds) => {
   const returns = [...during(1, 30, 'link-down', [first]), announced(2, second), announced(30.1)]
   holds('the preferred node catches up for 3 s', [returns, announced(33, first)])
   breaks('it catches up for 5 s', [returns, announced(35, first)])
+  const wakes = [...during(1, 30, 'node-hangs', [first]), announced(2, second), announced(30.1)]
+  holds('the preferred node wakes, and needs the detection time', [wakes, announced(34, first)], {
+    detectionSeconds: 3,
+  })
+  breaks('it needs twice that time', [wakes, announced(36, first)], { detectionSeconds: 3 })
+  breaks('it needs as long with the default detection time', [wakes, announced(34, first)])
   const uninformed = [during(20, 40, 'api-unreachable', [first]), announced(30), announced(40, first)]
   holds('the owner may have missed a record', uninformed, { noFailBack: true })
   breaks('there are no records to miss', uninformed)

@@ -27,6 +27,7 @@ export const problemIf = (isWrong: boolean, text: string) => (isWrong ? [text] :
 export const announces = (node: string, address: string, { announcers }: Moment) =>
   announcers[address]?.includes(node) ?? false
 export const holdDownMs = ({ options }: Run) => 1000 * MAX_HOLD_DOWN_FACTOR * options.holdDownSeconds
+export const detectionMs = ({ options }: Run) => 1000 * (options.detectionSeconds ?? 0)
 export const settleMs = (run: Run) => boundMs('established') + holdDownMs(run)
 
 export function byNode<T>({ options }: Header, make: (node: string) => T): Record<string, T> {

@@ -15,6 +15,7 @@ import {
 import {
   announces,
   byNode,
+  detectionMs,
   holdDownMs,
   type Judge,
   LAG_MS,
@@ -208,8 +209,14 @@ export function noWithdrawal(run: Run, subject: Subject): Judge {
   const hasRejoined = byNode(run, node =>
     throughout(run.moments, [boundMs('rejoining'), 0], ({ faults }) => !faults.hit(node, 'link-down')),
   )
+  // A speaker that wakes has yet to detect the nodes that failed meanwhile, and leaves their addresses to them.
+  const isAwake = (node: string, { faults }: Moment) => !faults.hit(node, 'node-hangs', 'speaker-frozen')
+  const hasDetected = byNode(run, node =>
+    throughout(run.moments, [detectionMs(run), 0], moment => isAwake(node, moment)),
+  )
   return (moment, i) => {
-    const isRejoining = (node: string) => moment.faults.hasLink(node) && !hasRejoined[node]![i]
+    const isRejoining = (node: string) =>
+      (moment.faults.hasLink(node) && !hasRejoined[node]![i]) || (isAwake(node, moment) && !hasDetected[node]![i])
     const mayYield = (node: string) =>
       run.options.nodes.some(
         other =>

@@ -2,7 +2,7 @@
 import { ENDS_PROGRAMS, type Fault, type FaultKind, HARMLESS } from '../faults.ts'
 import { boundMs } from './bounds.ts'
 import { hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
-import type { Run, Subject } from './judge.ts'
+import { detectionMs, type Run, type Subject } from './judge.ts'
 import type { Moment } from './moments.ts'
 
 /** The bounds for a single fault in layer 2. */
@@ -42,16 +42,15 @@ function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, l
   const furtherLosses = Math.max(0, ...healthy.map(node => unconfirmedLosses(node, first, run) - LOSSES_WITHIN_BOUND))
   // The real kube-proxy sends a random share of the connections to the Pods of a dead node.
   const isMeasurable = simulated !== undefined || service.policy === 'Local'
-  const detectionMs = 1000 * (options.detectionSeconds ?? 0)
   if (single === undefined || !hasWitness || !isMeasurable)
-    return boundMs('served') + detectionMs + furtherLosses * boundMs('unconfirmed')
-  const singleMs = boundMs(single) + detectionMs
+    return boundMs('served') + detectionMs(run) + furtherLosses * boundMs('unconfirmed')
+  const singleMs = boundMs(single) + detectionMs(run)
   // A node that boots before it is given up keeps its clients, which wait for kube-proxy.
   const bootsEarly = recent.some(
     ({ event, clockMs }) =>
       event?.kind === 'repair' && ENDS_PROGRAMS.includes(event.fault.kind) && clockMs < first.clockMs + singleMs,
   )
-  return bootsEarly ? boundMs('served') + detectionMs : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
+  return bootsEarly ? boundMs('served') + detectionMs(run) : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
 }
 
 /** The client's entry went wrong when its connections began to fail. Other nodes may have become able since. */
