@@ -102,6 +102,18 @@ for (const [title, killed] of [
     await trial.within(0, () => trial.owners.every((node, i) => before[i] === 'node4' || node === before[i]))
   })
 
+test('with --hold-down, one of the last two nodes keeps its addresses when the other wakes from a hang', async () => {
+  const trial = await Trial.start(3, { holdDownSeconds: 5 })
+  trial.fault('reboot', ['node3'])
+  await trial.world.run(10_000)
+  // The new speaker has never heard node3, so it cannot confirm that node3 is dead.
+  await trial.during(1000, 'speaker-killed', ['node2'])
+  await trial.world.run(60_000)
+  const before = trial.owners
+  await trial.during(8000, 'node-hangs', ['node2'])
+  await trial.throughout(6000, () => trial.owners.every((node, i) => before[i] !== 'node1' || node === 'node1'))
+})
+
 test('nodes that regain the majority together take no addresses of one another', async () => {
   const trial = await Trial.start(5, { requireMajority: true })
   const before = trial.owners

@@ -12,21 +12,26 @@ export function nextHoldDown({ phase, holdDown }: State, facts: Facts): HoldDown
   const { holdDownMs, nowMs, usableInterfaces: usable } = facts
   if (holdDownMs === 0) return before
   const interfaces = new Map([...before.interfaces.keys(), ...usable].map(name => [name, usable.includes(name)]))
-  const state = { ...before, interfaces }
   // Memberlist forgets dead nodes, after which this one misses nobody.
-  if (facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)) return { ...state, at: 'away' }
+  const isAway = facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)
+  const pairSinceMs = before.pairSinceMs ?? nowMs
+  const state = { ...before, interfaces, pairSinceMs: isAway || facts.isPair ? pairSinceMs : undefined }
+  if (isAway && before.at === 'away') return state
+  // A node that is cut off loses the others one by one, so it is one of two for a moment.
+  if (isAway) return { ...state, at: 'away', wasPair: nowMs - pairSinceMs >= DURATIONS.search }
 
   const isSearching = nowMs - before.sinceMs < DURATIONS.search
   const wasAway = before.at === 'away' || (isSearching && before.wasAway)
   // A single other speaker that misses all the rest was alone too. If it was frozen, it still calls itself stable.
-  const wereBothAlone = wasAway && facts.isPair && facts.hasFoundAll
+  // It cannot say that it misses nodes that died before it started, but this one has missed them since then.
+  const wereBothAlone = wasAway && facts.isPair && (facts.hasFoundAll || before.wasPair)
   const at = facts.isAnotherStable && !wereBothAlone ? 'held' : 'settling'
   if (before.at === 'off' || before.at === 'away' || usable.some(name => before.interfaces.get(name) === false)) {
     const isRepeated = nowMs - before.untilMs < MAX_HOLD_FACTOR * holdDownMs
     const grown = isRepeated ? Math.min(2 * before.factor, MAX_HOLD_FACTOR) : 1
     // A link and the other speakers come back one after the other, which is one return.
     const factor = isSearching ? before.factor : grown
-    return { at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, wasAway, interfaces }
+    return { ...state, at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, wasAway }
   }
   if (nowMs >= before.untilMs) return { ...state, at: 'stable' }
   // At first, gossip still says what the others were before the cut. Late in a short period, one that has returned a

@@ -66,6 +66,10 @@ export interface HoldDown {
   readonly factor: number
   /** The period began when it found other speakers again. */
   readonly wasAway?: boolean
+  /** Since when it has reached no more than one other speaker. */
+  readonly pairSinceMs?: number | undefined
+  /** When it last lost all other speakers, only one had been left for a while. */
+  readonly wasPair?: boolean
   /** Each interface of the advertisements that has been usable, and whether it is now. */
   readonly interfaces: ReadonlyMap<string, boolean>
 }
