@@ -75,8 +75,11 @@ export function fewMoves(run: Run, { service, address }: Subject): Judge {
     const isLeftToExcluded = event.nodes.length > 0 && event.nodes.every(node => faults.hit(node, 'node-excluded'))
     const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
     if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
+    // It yields at each announcement of the owner, and answers again when its query gets no reply.
+    const queriesInVain = (node: string) =>
+      faults.hit(node, 'address-lost') && event.nodes.some(other => other !== node && !faults.passes(node, other))
     return gaining
-      .filter(node => gains.filter(other => other === node).length > MAX_GAINS)
+      .filter(node => gains.filter(other => other === node).length > MAX_GAINS && !queriesInVain(node))
       .map(node => `${node} takes it again and again`)
   }
 }
