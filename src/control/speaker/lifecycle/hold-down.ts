@@ -23,7 +23,7 @@ export function nextHoldDown({ phase, holdDown }: State, facts: Facts): HoldDown
   const isSearching = nowMs - before.sinceMs < DURATIONS.search
   const wasAway = before.at === 'away' || (isSearching && before.wasAway)
   // A single other speaker that misses all the rest was alone too. If it was frozen, it still calls itself stable.
-  // It cannot say that it misses nodes that died before it started, but this one has missed them since then.
+  // It never reports nodes that died before its start, so it is enough that only two were left before the fault.
   const wereBothAlone = wasAway && facts.isPair && (facts.hasFoundAll || before.wasPair)
   const at = facts.isAnotherStable && !wereBothAlone ? 'held' : 'settling'
   if (before.at === 'off' || before.at === 'away' || usable.some(name => before.interfaces.get(name) === false)) {

@@ -115,8 +115,8 @@ export function viewOf(known: Known, before: View): View {
 }
 
 /**
- * Nodes in a minority say that they are held. When the majority returns, each learns that before it hears from the
- * others, and so does a speaker whose start completes it. By their last word it would take all their addresses.
+ * Nodes in a minority say that they are held. A node that reaches the majority together with them, also by starting,
+ * still has that outdated status for a moment, and would take all their addresses.
  */
 function ignoresHeldUntil(nowMs: number, minority: Minority | undefined, before: View): number | undefined {
   if (before.minority !== undefined && minority === undefined) return nowMs + MAJORITY_NEWS_MS
