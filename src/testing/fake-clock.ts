@@ -51,6 +51,12 @@ export class FakeClock implements Clock {
     this.#move(end)
   }
 
+  /** Advances the time until the condition holds, and throws if that takes longer than the limit. */
+  advanceUntil(condition: () => boolean, limitMs: number): void {
+    for (let ms = 0; ms < limitMs && !condition(); ms++) this.advance(1)
+    if (!condition()) throw new Error(`the condition did not hold within ${limitMs} simulated ms`)
+  }
+
   /** Changes the wall clock only, as NTP does. */
   jump(ms: number): void {
     this.#wall += ms

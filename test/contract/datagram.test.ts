@@ -15,10 +15,7 @@ datagramContract('fake network', async () => {
     { address: '10.0.0.1', port: 7946 },
     { address: '10.0.0.2', port: 7946 },
   ]
-  const until = async (condition: () => boolean) => {
-    for (let ms = 0; ms < 1000 && !condition(); ms++) clock.advance(1)
-    assert.ok(condition(), 'the condition did not hold within a simulated second')
-  }
+  const until = async (condition: () => boolean) => clock.advanceUntil(condition, 1000)
   const [left, right] = [network.open(leftAt.address, leftAt.port), network.open(rightAt.address, rightAt.port)]
   return { left, right, leftAt, rightAt, until }
 })

@@ -191,20 +191,15 @@ export function kubeContract(name: string, open: () => Promise<KubeUnderTest>): 
     await informer.whenSynced()
     assert.equal(informer.synced, true)
     const seen: string[] = []
-    let notify = () => {}
     const end = informer.subscribe((change: Change<SecretResource>) => {
       const values = change.kind === 'updated' ? `${change.before.data?.a} ${change.object.data?.a}` : ''
       seen.push(`${change.kind} ${change.object.metadata.name} ${values}`.trimEnd())
-      notify()
     })
-    const until = async (count: number) => {
-      while (seen.length < count) await new Promise<void>(resolve => (notify = resolve))
-    }
     assert.deepEqual(seen, ['added before'])
     await api.create(secrets, secret('web', { a: 'YQ==' }))
     await api.patch(secrets, web, { type: 'merge', body: { data: { a: 'Yg==' } } })
     await api.delete(secrets, { namespace: 'default', name: 'before' })
-    await until(4)
+    await waitFor(() => seen.length >= 4)
     assert.deepEqual(seen.slice(1), ['added web', 'updated web YQ== Yg==', 'deleted before'])
     assert.equal(informer.get(web)?.data?.a, 'Yg==')
     assert.deepEqual(

@@ -19,10 +19,7 @@ streamContract('fake network', async () => {
   const clock = new FakeClock()
   const network = new FakeStreams(clock, new FakeRandom())
   const at = parseAddress('192.0.2.1')!
-  const until = async (condition: () => boolean) => {
-    for (let ms = 0; ms < 10_000 && !condition(); ms++) clock.advance(1)
-    assert.ok(condition(), 'the condition did not hold within 10 simulated seconds')
-  }
+  const until = async (condition: () => boolean) => clock.advanceUntil(condition, 10_000)
   const left = network.host(parseAddress('192.0.2.10')!)
   return { left, right: network.host(at), at, closedPort: 1, openPort: 179, until }
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
 import { MessageChannel } from 'node:worker_threads'
+import { waitFor } from '../../../lab/wait.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { SupervisedWorker } from './supervised-worker.ts'
@@ -31,17 +32,8 @@ function open(t: TestContext, source: string) {
   const log = new FakeLog()
   /** All events in order. `until` waits for one of them. */
   const events: string[] = []
-  let notify = () => {}
-  const note = (event: string) => {
-    events.push(event)
-    notify()
-  }
-  const until = async (event: string, times = 1) => {
-    while (events.filter(one => one === event).length < times)
-      await new Promise<void>(resolve => {
-        notify = resolve
-      })
-  }
+  const note = (event: string) => void events.push(event)
+  const until = (event: string, times = 1) => waitFor(() => events.filter(one => one === event).length >= times, event)
   const { port1, port2 } = new MessageChannel()
   t.after(() => port1.close())
   let moves = true

@@ -8,6 +8,7 @@ import {
   secrets,
   validatingWebhookConfigurations,
 } from '../../../api/index.ts'
+import { waitFor } from '../../../lab/wait.ts'
 import { type Certificates, type Informer, type KeyPair, KubeError } from '../../../ports/index.ts'
 import { foreignAuthority } from '../../../testing/authority.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -77,11 +78,11 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
 }
 
 async function until(what: string, holds: () => boolean, clock?: FakeClock): Promise<void> {
-  for (let turn = 0; !holds(); turn++) {
-    assert.ok(turn < 20_000, what)
-    await new Promise(resolve => setTimeout(resolve, 1))
+  await waitFor(() => {
+    if (holds()) return true
     clock?.advance(5)
-  }
+    return false
+  }, what)
 }
 
 const held = (kube: FakeKube) => keysOf(kube.peek(secrets, REF)!)
