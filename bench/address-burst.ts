@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { table } from '../src/adapters/system/terminal.ts'
-import { buildSegment, Client, Node, tearDown } from '../test/e2e/arp-segment.ts'
+import { buildSegment, Client, Node, tearDown } from '../test/framework/lab/arp-segment.ts'
 
 const TARGET_MS = 100
 const VIP = '10.77.0.240'

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { LinuxAvoidance } from '../src/adapters/linux/avoid-dead-nodes/index.ts'
 import { SERVICE_NAME_LABEL } from '../src/api/index.ts'
 import { planDetours } from '../src/control/node-agent/avoid-dead-nodes/detours.ts'
-import { enterFreshNetwork } from '../test/contract/fresh-network.ts'
+import { enterFreshNetwork } from '../test/framework/lab/fresh-network.ts'
 
 const ROUNDS = 5
 const numbers = Array.from({ length: 10_000 }, (_, at) => at)

@@ -5,7 +5,7 @@ import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { must, run } from '../src/lab/command.ts'
 import { type Lab, waitFor } from '../src/lab/index.ts'
-import { FRR_K8S } from '../test/programs.ts'
+import { FRR_K8S } from '../test/framework/programs.ts'
 
 const PROGRAM = join(FRR_K8S, 'frr-k8s-controller')
 const RELOADER = join(FRR_K8S, 'frr-reloader.sh')

@@ -11,11 +11,17 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { must, run } from '../src/lab/index.ts'
-import { BUSYBOX_IMAGE } from '../test/cluster/setup/components.ts'
-import { metallbArchive } from '../test/cluster/setup/images.ts'
-import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../test/cluster/setup/start.ts'
-import { until } from '../test/cluster/until.ts'
-import { serviceYaml } from '../test/e2e/harness.ts'
+import { BUSYBOX_IMAGE } from '../test/framework/kubernetes/setup/components.ts'
+import { metallbArchive } from '../test/framework/kubernetes/setup/images.ts'
+import {
+  type ClusterOptions,
+  onClient,
+  planOf,
+  removeCluster,
+  startCluster,
+} from '../test/framework/kubernetes/setup/start.ts'
+import { serviceYaml } from '../test/framework/lab/harness.ts'
+import { until } from '../test/framework/until.ts'
 import { difference, memoryOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({

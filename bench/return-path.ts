@@ -7,7 +7,7 @@ import { LinuxReturnPath } from '../src/adapters/linux/return-path/index.ts'
 import { table } from '../src/adapters/system/terminal.ts'
 import { type Address, parseAddress } from '../src/core/ip/index.ts'
 import { parseReservation, planReturnPaths } from '../src/core/return-path/index.ts'
-import { becomeNode, CLIENT, SERVICE } from '../test/e2e/return-path-node.ts'
+import { becomeNode, CLIENT, SERVICE } from '../test/framework/lab/return-path-node.ts'
 
 const ROUNDS = 15
 const PINGS = 20_000

@@ -6,7 +6,7 @@ import { serveRequests, startLab } from '../src/lab/index.ts'
 import { go, launchBrowser, openConsole, openPage } from '../test/e2e/browser.ts'
 import { type GeneratedCluster, LARGE, SMALL } from '../test/e2e/generated-cluster.ts'
 import { serveGenerated } from '../test/e2e/generated-console.ts'
-import { serveDemo } from '../test/e2e/harness.ts'
+import { serveDemo } from '../test/framework/lab/harness.ts'
 
 /** Sharp on a dense screen. */
 const SCREEN = { viewport: { width: 1440, height: 830 }, deviceScaleFactor: 1.5 }

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-# Programs that only tests need. test/programs.ts has the same folders.
+# Programs that only tests need. test/framework/programs.ts has the same folders.
 CACHE=$HOME/.cache/metallb-tests
 
 stop() { echo "metallb: $*" >&2; exit 1; }

@@ -5,7 +5,7 @@ const isSlow = (file: string) => file.endsWith('.slow.test.ts')
 const allFiles = (...patterns: string[]) => globSync(patterns).sort()
 const files = (...patterns: string[]) => allFiles(...patterns).filter(file => !isSlow(file))
 
-const unit = files('src/**/*.test.ts', 'test/{contract,fuzz,robustness,simulation,upstream}/**/*.test.ts')
+const unit = files('src/**/*.test.ts', 'test/{contract,framework,fuzz,robustness,simulation,upstream}/**/*.test.ts')
 /** The longest files are those of interop, so they start first. */
 const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts')]
 

@@ -11,7 +11,7 @@ import { labDirectory, type Plan, waitFor } from '../../src/lab/index.ts'
 import { NAMESPACE } from '../../src/lab/objects.ts'
 import type { Processes } from '../../src/lab/processes.ts'
 import { CONTROL_ADDRESS } from '../../src/lab/topology.ts'
-import { ETCD_3_5, KUBERNETES } from '../../test/programs.ts'
+import { ETCD_3_5, KUBERNETES } from '../../test/framework/programs.ts'
 
 export const ETCD = 'http://127.0.0.1:2379'
 const accountOf = (name: string) => `system:serviceaccount:${NAMESPACE}:${name}`

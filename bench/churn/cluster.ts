@@ -12,7 +12,7 @@ import { CONTROLLER_POD, NAMESPACE, SPEAKER_LABELS, speakerObject, speakerPod } 
 import { createPod } from '../../src/lab/populate.ts'
 import { Processes } from '../../src/lab/processes.ts'
 import { ROOT } from '../../src/lab/programs.ts'
-import { upstreamFolder } from '../../test/programs.ts'
+import { upstreamFolder } from '../../test/framework/programs.ts'
 import { ExtraSpeakers, extraSpeaker, type Speaker } from '../extra-speakers/index.ts'
 import { threadsOf } from '../usage.ts'
 import { ApiServer, flagList } from './api-server.ts'

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { buildNetwork, inside, labDirectory, planLab, tearDown } from '../../src/lab/index.ts'
 import { ROOT } from '../../src/lab/programs.ts'
-import { PATH } from '../../test/programs.ts'
+import { PATH } from '../../test/framework/programs.ts'
 import { REAL_NODES, UPSTREAM_VERSION } from './cluster.ts'
 import type { Implementation } from './options.ts'
 

@@ -1,7 +1,11 @@
 /** Runs one case: lets the owner of the first address fail again and again while the client sends requests. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Host, waitFor } from '../../src/lab/index.ts'
-import { clientBehindRouter, OpenConnections, repeatResolution } from '../../test/connections/index.ts'
+import {
+  clientBehindRouter,
+  OpenConnections,
+  repeatResolution,
+} from '../../test/framework/traffic/connections/index.ts'
 import { difference, quiet, threadsOf } from '../usage.ts'
 import { type Case, nodeGoesOn, type Settings, waitsForKubernetes } from './cases.ts'
 import { Client, type Request } from './client.ts'

@@ -1,5 +1,5 @@
 import { leases } from '../../src/api/index.ts'
-import { kube, NAMESPACE, podsOf } from './cluster.ts'
+import { kube, NAMESPACE, podsOf } from '../framework/kubernetes/cluster.ts'
 
 /** The node of the controller that holds the Lease. */
 export async function nodeOfActiveController(): Promise<string | undefined> {

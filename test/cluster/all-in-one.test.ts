@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { basename } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { apply, emptyCluster, globalObjects, kubectl, shell } from './cluster.ts'
+import { apply, emptyCluster, globalObjects, kubectl, shell } from '../framework/kubernetes/cluster.ts'
 
 /** Definitions for the kinds of the Prometheus Operator that accept any content. */
 const MONITORING = ['ServiceMonitor', 'PodMonitor', 'PrometheusRule'].map(kind => {

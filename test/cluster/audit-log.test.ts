@@ -3,11 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { MetalLBSpec } from '../../src/api/index.ts'
-import { type Account, unusedPermissions } from '../contract/granted.ts'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
-import { Audit } from './audit.ts'
+import { type Account, unusedPermissions } from '../framework/deploy/granted.ts'
 import {
   apply,
   configure,
@@ -19,9 +15,13 @@ import {
   setPort,
   setServiceType,
   webServers,
-} from './cluster.ts'
-import { install, LAYER_2, metallbResource, startRouter } from './installation.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { install, LAYER_2, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
+import { Audit } from './audit.ts'
 
 const ACCOUNTS: readonly Account[] = ['controller', 'speaker', 'operator', 'return-path']
 const ROLES = [

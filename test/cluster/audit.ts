@@ -1,8 +1,8 @@
 /** The requests of MetalLB's accounts, from the audit log of the API server. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { dir } from './cluster.ts'
-import { AUDIT_LOG } from './setup/components.ts'
+import { dir } from '../framework/kubernetes/cluster.ts'
+import { AUDIT_LOG } from '../framework/kubernetes/setup/components.ts'
 
 interface AuditEvent {
   readonly verb: string

@@ -2,16 +2,25 @@
 import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { after, before, describe, type TestContext, test } from 'node:test'
-import type { Frr } from '../interop/frr.ts'
-import { boundMs } from '../robustness/check/bounds.ts'
-import { onAllMachines } from '../upstream/machine.ts'
+import { boundMs } from '../framework/guarantees/bounds.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  emptyCluster,
+  kubectl,
+  node,
+  setPort,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { applyComponent } from '../framework/kubernetes/installation.ts'
+import { onAllMachines } from '../framework/kubernetes/machine.ts'
+import { setFrozen } from '../framework/kubernetes/setup/cgroups.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
 import { NewConnections } from '../upstream/new-connections.ts'
-import { addressesOf, apply, configure, emptyCluster, kubectl, node, setPort, webServers } from './cluster.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, serviceOn, startDualStackRouter } from './dual-stack.ts'
-import { applyComponent } from './installation.ts'
 import { sh } from './second-network.ts'
-import { setFrozen } from './setup/cgroups.ts'
-import { until } from './until.ts'
 
 /** HTTP/2 pings alone would need 15 to 45 s. */
 const MAX_RECONNECT_MS = 10_000

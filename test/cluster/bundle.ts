@@ -1,7 +1,7 @@
 /** Takes a bundle of a running installation, with the real logs of its Pods. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { dir, metallbctl, shell } from './cluster.ts'
+import { dir, metallbctl, shell } from '../framework/kubernetes/cluster.ts'
 
 const FILE = join(dir, 'bundle.tgz')
 

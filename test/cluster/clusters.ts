@@ -1,5 +1,5 @@
 /** The test clusters, and the scenarios that each of them runs. */
-import type { ClusterOptions } from './setup/start.ts'
+import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 
 export interface TestCluster extends ClusterOptions {
   /** The images that it needs beside ours. */

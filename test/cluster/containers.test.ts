@@ -2,9 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { configurationStates } from '../../src/api/index.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import { labelOf } from '../e2e/image-root.ts'
-import { assertLacks, readFromBundle, takeBundle } from './bundle.ts'
+import { labelOf } from '../framework/deploy/image-root.ts'
 import {
   addressesOf,
   apply,
@@ -20,9 +18,11 @@ import {
   shell,
   signalOn,
   webServers,
-} from './cluster.ts'
-import { LAYER_2 } from './installation.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { LAYER_2 } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { until } from '../framework/until.ts'
+import { assertLacks, readFromBundle, takeBundle } from './bundle.ts'
 
 const NET_RAW = 1n << 13n
 const DAEMONS = ['controller', 'speaker']

@@ -9,8 +9,6 @@ import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configurationStates, events, type PodResource, pods } from '../../src/api/index.ts'
 import { Probe } from '../../src/lab/index.ts'
-import type { Frr } from '../interop/frr.ts'
-import { nodeOfActiveController } from './active-controller.ts'
 import {
   addressesOf,
   client,
@@ -25,7 +23,11 @@ import {
   setPort,
   signalOn,
   webServers,
-} from './cluster.ts'
+} from '../framework/kubernetes/cluster.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { answersAlone, successorOf } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
+import { nodeOfActiveController } from './active-controller.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
@@ -35,8 +37,6 @@ import {
   serviceOn,
   startDualStackRouter,
 } from './dual-stack.ts'
-import { answersAlone, successorOf } from './load.ts'
-import { until } from './until.ts'
 
 /**
  * Kubernetes alone needs at least 40 s. The usual time is a tenth of this, but other clusters use up the processors.

@@ -2,11 +2,10 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { unusedPermissions } from '../contract/granted.ts'
-import { CHART } from '../contract/helm.ts'
 import { DhcpScene, dhcpPoolYaml } from '../e2e/dhcp-lab.ts'
-import { eventually } from '../e2e/eventually.ts'
-import { Audit } from './audit.ts'
+import { unusedPermissions } from '../framework/deploy/granted.ts'
+import { CHART } from '../framework/deploy/helm.ts'
+import { eventually } from '../framework/eventually.ts'
 import {
   apply,
   configure,
@@ -21,10 +20,11 @@ import {
   router,
   shell,
   webServers,
-} from './cluster.ts'
-import { answersAlone } from './load.ts'
-import { needs, releaseAt } from './setup/releases.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { answersAlone } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
+import { Audit } from './audit.ts'
 
 const WITHOUT_DHCP = releaseAt('910fd07')
 const SPEAKERS = 'daemonset/metallb-speaker'

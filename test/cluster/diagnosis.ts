@@ -5,7 +5,7 @@ import { buildClusterScene } from '../faults/cluster/scene.ts'
 import { askOnce, type Fault, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
 import { type Scene, SERVICES } from '../faults/scene.ts'
 import { whole } from '../faults/symptoms.ts'
-import { install } from './installation.ts'
+import { install } from '../framework/kubernetes/installation.ts'
 
 function expectRight({ isRight, verdict, checks }: Outcome): void {
   assert.ok(isRight, JSON.stringify({ verdict, checks }))

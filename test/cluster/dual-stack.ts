@@ -1,10 +1,10 @@
 /** Pools with IPv4 and IPv6 for layer 2 and for BGP, and a router that has a session with BFD to each node. */
 import { SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
-import { addressesOf, client, NAMESPACE, node, owner, plan, router } from './cluster.ts'
-import { startRouter } from './installation.ts'
-import { until } from './until.ts'
+import { addressesOf, client, NAMESPACE, node, owner, plan, router } from '../framework/kubernetes/cluster.ts'
+import { startRouter } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
 
 /** Long enough for a busy machine. */
 const BFD_MS = 400

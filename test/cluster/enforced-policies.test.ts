@@ -4,7 +4,6 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import type { PodResource } from '../../src/api/index.ts'
-import { serviceYaml } from '../e2e/harness.ts'
 import {
   addressesOf,
   apply,
@@ -20,10 +19,11 @@ import {
   reach,
   rolledOut,
   webServers,
-} from './cluster.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { installedByOperator, LAYER_2, metallbResource } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { until } from '../framework/until.ts'
 import { helmOf } from './helm-switch.ts'
-import { installedByOperator, LAYER_2, metallbResource } from './installation.ts'
-import { until } from './until.ts'
 
 const METRICS_PORT = 9120
 const HEALTH_PORT = 17472

@@ -2,9 +2,6 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
-import { clientBehindRouter, echoServers, OpenConnections } from '../connections/index.ts'
-import type { Frr } from '../interop/frr.ts'
-import { MACHINES, onAllMachines } from '../upstream/machine.ts'
 import {
   addressesOf,
   apply,
@@ -19,12 +16,15 @@ import {
   rolledOut,
   setPort,
   webServers,
-} from './cluster.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { writeKustomization } from '../framework/kubernetes/installation.ts'
+import { MACHINES, onAllMachines } from '../framework/kubernetes/machine.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { clientBehindRouter, echoServers, OpenConnections } from '../framework/traffic/connections/index.ts'
+import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 import { FIREWALL_COMMANDS, withFirewalls } from './firewalls.ts'
-import { writeKustomization } from './installation.ts'
 import { sh } from './second-network.ts'
-import { until } from './until.ts'
 
 const move = (service: string, to: string) => metallbctl('move', 'service', `default/${service}`, '--to', to)
 const statusSays = (text: RegExp) => until(async () => text.test((await metallbctl('status')).stdout), `${text}`)

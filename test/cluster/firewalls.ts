@@ -1,7 +1,8 @@
 /** Debian's firewalld and ufw inside a node, with their defaults and what Kubernetes and MetalLB need. */
-import { FIREWALLS } from '../programs.ts'
-import type { Machine } from '../upstream/machine.ts'
-import { plan } from './cluster.ts'
+
+import { plan } from '../framework/kubernetes/cluster.ts'
+import type { Machine } from '../framework/kubernetes/machine.ts'
+import { FIREWALLS } from '../framework/programs.ts'
 
 const TRUSTED = [
   '10.244.0.0/16',

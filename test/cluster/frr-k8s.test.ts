@@ -3,10 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { bgpAdvertisements, frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
 import { ip } from '../../src/lab/network.ts'
-import { BFD_MS, BGP_GUIDE, linkLocalOn } from '../e2e/bgp-router.ts'
-import { eventually } from '../e2e/eventually.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import { Frr } from '../interop/frr.ts'
+import { eventually } from '../framework/eventually.ts'
 import {
   addressesOf,
   apply,
@@ -23,9 +20,19 @@ import {
   shell,
   signalOn,
   webServers,
-} from './cluster.ts'
-import { hasRoutes, INVALID_PEER, install, restartSpeaker, restartSpeakerUnready, startRouter } from './installation.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import {
+  hasRoutes,
+  INVALID_PEER,
+  install,
+  restartSpeaker,
+  restartSpeakerUnready,
+  startRouter,
+} from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { BFD_MS, BGP_GUIDE, linkLocalOn } from '../framework/routers/bgp-router.ts'
+import { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
 
 const USERS = { name: 'mine', namespace: NAMESPACE }
 const TOR = '192.168.10.1'

@@ -2,10 +2,6 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { bgpSessionStates, configurationStates, serviceBGPStatuses } from '../../src/api/index.ts'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
-import { assertLacks, takeBundle } from './bundle.ts'
 import {
   addressesOf,
   apply,
@@ -20,9 +16,19 @@ import {
   shell,
   signalOn,
   webServers,
-} from './cluster.ts'
-import { hasRoutes, INVALID_PEER, install, restartSpeakerUnready, startRouter } from './installation.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import {
+  hasRoutes,
+  INVALID_PEER,
+  install,
+  restartSpeakerUnready,
+  startRouter,
+} from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
+import { assertLacks, takeBundle } from './bundle.ts'
 
 const KEY = 'planted-key'
 

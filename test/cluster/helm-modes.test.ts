@@ -1,9 +1,9 @@
 /** Helm changes the BGP mode in every direction, while a router watches. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import type { Frr } from '../interop/frr.ts'
-import { emptyCluster, kubectl, NAMESPACE, shell } from './cluster.ts'
-import { startRouter } from './installation.ts'
+import { emptyCluster, kubectl, NAMESPACE, shell } from '../framework/kubernetes/cluster.ts'
+import { startRouter } from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
 import { CHANGES, hasBfdWithEveryNode, type Mode, runsMode, serveByBgp } from './modes.ts'
 import { keepsRoute } from './route-watch.ts'
 

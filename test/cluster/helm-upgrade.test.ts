@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { VERSION } from '../../tools/manifests/version.ts'
-import { emptyCluster, kubectl, rolledOut } from './cluster.ts'
+import { emptyCluster, kubectl, rolledOut } from '../framework/kubernetes/cluster.ts'
+import { folderOf, LAST_RELEASE, needs } from '../framework/kubernetes/setup/releases.ts'
+import { Load } from '../framework/traffic/load.ts'
 import { helmOf } from './helm-switch.ts'
-import { Load } from './load.ts'
-import { folderOf, LAST_RELEASE, needs } from './setup/releases.ts'
 
 const CHART = 'deploy/helm/metallb'
 const LAST_VERSION = LAST_RELEASE.version!

@@ -1,10 +1,10 @@
 /** Helm installs, upgrades and removes releases of the chart. The node takes no Pods: lifecycle.test.ts runs them. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { CHART, helm, type Values } from '../contract/helm.ts'
-import { configure, kubectl, NAMESPACE } from './cluster.ts'
+import { CHART, helm, type Values } from '../framework/deploy/helm.ts'
+import { configure, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
+import { until } from '../framework/until.ts'
 import { objects, POOL, switchTests, without, withoutPods } from './helm-switch.ts'
-import { until } from './until.ts'
 
 describe('Helm', () => {
   withoutPods()

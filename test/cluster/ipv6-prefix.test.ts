@@ -1,8 +1,22 @@
 /** What the API server and kube-proxy make of an old IPv6 address beside the new one. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { eventually } from '../e2e/eventually.ts'
-import { serviceYaml } from '../e2e/harness.ts'
+import { eventually } from '../framework/eventually.ts'
+import {
+  addressesOf,
+  client,
+  configure,
+  dir,
+  get,
+  kubectl,
+  owner,
+  reach,
+  router,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { install, restartSpeaker } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { Radvd } from '../framework/routers/radvd.ts'
 import {
   followingPoolYaml,
   ignoreAdvertisements,
@@ -10,10 +24,7 @@ import {
   renumbered,
   timeToAnswer,
   underLoad,
-} from '../e2e/prefix-load.ts'
-import { Radvd } from '../e2e/radvd.ts'
-import { addressesOf, client, configure, dir, get, kubectl, owner, reach, router, webServers } from './cluster.ts'
-import { install, restartSpeaker } from './installation.ts'
+} from '../framework/traffic/prefix-load.ts'
 
 const SERVICES = {
   six: 'ipFamilies: [IPv6]',

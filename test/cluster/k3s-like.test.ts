@@ -1,7 +1,6 @@
 /** A network like that of k3s: VXLAN, kube-proxy's ports on loopback, and kube-router for NetworkPolicies. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { serviceYaml } from '../e2e/harness.ts'
 import {
   addressesOf,
   apply,
@@ -16,10 +15,11 @@ import {
   router,
   setPort,
   webServers,
-} from './cluster.ts'
-import { install } from './installation.ts'
-import { Load, successorOf } from './load.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { Load, successorOf } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 const diagnose = (service: string, ...args: string[]) =>
   metallbctl('diagnose', 'service', `default/${service}`, ...args)

@@ -5,8 +5,6 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
-import { clientBehindRouter, echoServers, OpenConnections, repeatResolution } from '../connections/index.ts'
-import type { Frr } from '../interop/frr.ts'
 import {
   addressesOf,
   apply,
@@ -19,11 +17,18 @@ import {
   plan,
   rolledOut,
   signalOn,
-} from './cluster.ts'
-import { answersHealthy, reboot, speakerLog } from './daemons.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { answersHealthy, reboot, speakerLog } from '../framework/kubernetes/daemons.ts'
+import { applyComponent } from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import {
+  clientBehindRouter,
+  echoServers,
+  OpenConnections,
+  repeatResolution,
+} from '../framework/traffic/connections/index.ts'
+import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
-import { applyComponent } from './installation.ts'
-import { until } from './until.ts'
 
 const RETURN_PATH = /metallb\.js return-path/
 

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../src/core/service.ts'
-import { serviceYaml } from '../e2e/harness.ts'
 import {
   addressesOf,
   apply,
@@ -19,10 +18,11 @@ import {
   rolledOut,
   shell,
   webServers,
-} from './cluster.ts'
-import { applyRelease, commandsOf, restartSpeaker } from './installation.ts'
-import { needs, releaseAt } from './setup/releases.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { applyRelease, commandsOf, restartSpeaker } from '../framework/kubernetes/installation.ts'
+import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { until } from '../framework/until.ts'
 
 const LAN = '192.168.10.200-192.168.10.209'
 const SPARE = '192.168.10.220-192.168.10.229'

@@ -1,10 +1,18 @@
 /** What the scenarios that change the BGP mode have in common. */
 import { daemonSets } from '../../src/api/index.ts'
-import { bgpGuide } from '../e2e/bgp-router.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
-import { addressesOf, configure, kube, NAMESPACE, plan, rolledOut, webServers } from './cluster.ts'
-import { until } from './until.ts'
+import {
+  addressesOf,
+  configure,
+  kube,
+  NAMESPACE,
+  plan,
+  rolledOut,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { bgpGuide } from '../framework/routers/bgp-router.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
 
 export type Mode = 'native' | 'frr' | 'frr-k8s'
 

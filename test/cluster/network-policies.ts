@@ -1,7 +1,7 @@
 /** Evaluates the NetworkPolicies of MetalLB's namespace, because nothing enforces them in the test clusters. */
 import assert from 'node:assert/strict'
 import { type LabelSelector, selectorMatches } from '../../src/core/labels.ts'
-import { kubectl } from './cluster.ts'
+import { kubectl } from '../framework/kubernetes/cluster.ts'
 
 interface Rule {
   readonly ports?: readonly { readonly port: number | string }[]

@@ -1,6 +1,6 @@
 /** Imitates a later release, whose CRDs have more fields. */
-import { apply, kubectl } from './cluster.ts'
-import { until } from './until.ts'
+import { apply, kubectl } from '../framework/kubernetes/cluster.ts'
+import { until } from '../framework/until.ts'
 
 /** `parent` is a path in the schema of the spec. */
 export async function addField(crd: string, parent: string, name: string, value: object): Promise<void> {

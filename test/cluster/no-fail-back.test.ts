@@ -4,13 +4,18 @@ import { after, before, describe, type TestContext, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { OWNER_ANNOTATION } from '../../src/core/service.ts'
 import type { Host } from '../../src/lab/index.ts'
-import { clientBehindRouter, echoServers, OpenConnections, repeatResolution } from '../connections/index.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import { addressesOf, configure, kube, kubectl, metallbctl, plan, rolledOut } from './cluster.ts'
-import { reboot } from './daemons.ts'
-import { applyComponent, install, LAYER_2 } from './installation.ts'
-import { answersAlone } from './load.ts'
-import { until } from './until.ts'
+import { addressesOf, configure, kube, kubectl, metallbctl, plan, rolledOut } from '../framework/kubernetes/cluster.ts'
+import { reboot } from '../framework/kubernetes/daemons.ts'
+import { applyComponent, install, LAYER_2 } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import {
+  clientBehindRouter,
+  echoServers,
+  OpenConnections,
+  repeatResolution,
+} from '../framework/traffic/connections/index.ts'
+import { answersAlone } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 /** With so many, each of three nodes has an address. */
 const SERVICES = ['a', 'b', 'c', 'd', 'e', 'f']

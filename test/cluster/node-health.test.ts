@@ -2,10 +2,32 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { events, pods } from '../../src/api/index.ts'
-import { eventually } from '../e2e/eventually.ts'
-import type { Frr } from '../interop/frr.ts'
-import { addressesOf, apply, configure, kube, kubectl, metallbctl, node, owner, reach, setPort } from './cluster.ts'
-import { answersHealthy, deleteRules, reboot, speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
+import { eventually } from '../framework/eventually.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  kube,
+  kubectl,
+  metallbctl,
+  node,
+  owner,
+  reach,
+  setPort,
+} from '../framework/kubernetes/cluster.ts'
+import {
+  answersHealthy,
+  deleteRules,
+  reboot,
+  speakerLog,
+  startKubeProxy,
+  stopKubeProxy,
+} from '../framework/kubernetes/daemons.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { answersAlone, successorOf } from '../framework/traffic/load.ts'
+import { noRequestFails } from '../framework/traffic/requests.ts'
+import { until } from '../framework/until.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
@@ -15,10 +37,6 @@ import {
   serviceOn,
   startDualStackRouter,
 } from './dual-stack.ts'
-import { install } from './installation.ts'
-import { answersAlone, successorOf } from './load.ts'
-import { noRequestFails } from './requests.ts'
-import { until } from './until.ts'
 
 /**
  * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because

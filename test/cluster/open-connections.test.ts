@@ -3,17 +3,17 @@ import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ownerOf } from '../../src/lab/index.ts'
+import { addressesOf, client, configure, kubectl, plan, rolledOut, signalOn } from '../framework/kubernetes/cluster.ts'
+import { install } from '../framework/kubernetes/installation.ts'
 import {
   clientBehindRouter,
   echoServers,
   OpenConnections,
   type Repetition,
   repeatResolution,
-} from '../connections/index.ts'
-import { addressesOf, client, configure, kubectl, plan, rolledOut, signalOn } from './cluster.ts'
+} from '../framework/traffic/connections/index.ts'
+import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
-import { install } from './installation.ts'
-import { until } from './until.ts'
 
 const SPEAKER = /metallb\.js speaker/
 const FROZEN_MS = 2000

@@ -1,8 +1,8 @@
 /** The operator changes the BGP mode in every direction, while a router watches. */
 import { after, before, describe, test } from 'node:test'
-import type { Frr } from '../interop/frr.ts'
-import { apply } from './cluster.ts'
-import { install, metallbResource, startRouter } from './installation.ts'
+import { apply } from '../framework/kubernetes/cluster.ts'
+import { install, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
 import { CHANGES, hasBfdWithEveryNode, type Mode, runsMode, serveByBgp } from './modes.ts'
 import { keepsRoute } from './route-watch.ts'
 

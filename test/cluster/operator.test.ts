@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, metalLBs, validatingWebhookConfigurations } from '../../src/api/index.ts'
 import { run } from '../../src/lab/index.ts'
-import { apply, kube, kubectl, NAMESPACE as namespace, node } from './cluster.ts'
-import { install, metallbResource } from './installation.ts'
+import { apply, kube, kubectl, NAMESPACE as namespace, node } from '../framework/kubernetes/cluster.ts'
+import { install, metallbResource } from '../framework/kubernetes/installation.ts'
+import { until } from '../framework/until.ts'
 import { addField, store } from './newer-release.ts'
-import { until } from './until.ts'
 
 const WITH_FRR_K8S = 'controller,frr-k8s-daemon,frr-k8s-statuscleaner,speaker'
 

@@ -4,8 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { run } from '../../src/lab/index.ts'
-import { eventually } from '../e2e/eventually.ts'
-import { serviceYaml } from '../e2e/harness.ts'
+import { eventually } from '../framework/eventually.ts'
 import {
   addressesOf,
   apply,
@@ -20,8 +19,9 @@ import {
   rolledOut,
   shell,
   webServers,
-} from './cluster.ts'
-import { commandsOf, install, LAYER_2 } from './installation.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { commandsOf, install, LAYER_2 } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
 
 const ACCOUNT = `system:serviceaccount:${NAMESPACE}:metallbctl`
 const PROBE = '?service=default/web'

@@ -2,9 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
-import { clientBehindRouter } from '../connections/index.ts'
 import { urlOf } from '../e2e/keep-connections-lab.ts'
-import type { Frr } from '../interop/frr.ts'
 import {
   addressesOf,
   apply,
@@ -17,11 +15,13 @@ import {
   reach,
   router,
   webServers,
-} from './cluster.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { applyComponent } from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { clientBehindRouter } from '../framework/traffic/connections/index.ts'
+import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
-import { applyComponent } from './installation.ts'
 import { sh } from './second-network.ts'
-import { until } from './until.ts'
 
 const CURL = { refused: 7, timeout: 28 }
 

@@ -7,11 +7,20 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { pods } from '../../src/api/index.ts'
 import { inside } from '../../src/lab/index.ts'
-import { startRegistry, type TestRegistry } from '../registry.ts'
-import { apply, emptyCluster, kube, kubectl, NAMESPACE, plan, rolledOut, shell } from './cluster.ts'
-import { metallbResource } from './installation.ts'
-import { Load } from './load.ts'
-import { CLONE, type PublishedRelease, readPublished, STORAGE } from './setup/published.ts'
+import {
+  apply,
+  emptyCluster,
+  kube,
+  kubectl,
+  NAMESPACE,
+  plan,
+  rolledOut,
+  shell,
+} from '../framework/kubernetes/cluster.ts'
+import { metallbResource } from '../framework/kubernetes/installation.ts'
+import { CLONE, type PublishedRelease, readPublished, STORAGE } from '../framework/kubernetes/setup/published.ts'
+import { startRegistry, type TestRegistry } from '../framework/registry.ts'
+import { Load } from '../framework/traffic/load.ts'
 
 const { port, first, second } = readPublished()
 

@@ -3,10 +3,10 @@
  * node answers for each address, and another takes over when it is cut off.
  */
 import { before, describe, test } from 'node:test'
-import { emptyCluster, kubectl, reach, rolledOut, setPort } from './cluster.ts'
-import { applyRelease, restartSpeaker } from './installation.ts'
-import { answersAlone, Load, successorOf } from './load.ts'
-import { needs, RELEASES, type Release } from './setup/releases.ts'
+import { emptyCluster, kubectl, reach, rolledOut, setPort } from '../framework/kubernetes/cluster.ts'
+import { applyRelease, restartSpeaker } from '../framework/kubernetes/installation.ts'
+import { needs, RELEASES, type Release } from '../framework/kubernetes/setup/releases.ts'
+import { answersAlone, Load, successorOf } from '../framework/traffic/load.ts'
 
 for (const release of RELEASES) describe(`release ${release.commit} and this one`, needs(release), () => tests(release))
 

@@ -5,11 +5,11 @@ import { test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../src/core/object.ts'
 import { must } from '../../src/lab/index.ts'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import { addressesOf, apply, configure, emptyCluster, globalObjects, kubectl } from './cluster.ts'
-import { LAYER_2, metallbResource } from './installation.ts'
-import { until } from './until.ts'
+import { addressesOf, apply, configure, emptyCluster, globalObjects, kubectl } from '../framework/kubernetes/cluster.ts'
+import { LAYER_2, metallbResource } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
+import { until } from '../framework/until.ts'
 
 const CONFIGURATION = `${LAYER_2}\n${BGP_GUIDE}`
 

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { after, before, describe, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
-import { Bird } from '../interop/bird.ts'
 import {
   apply,
   configure,
@@ -18,10 +17,11 @@ import {
   rolledOut,
   signalOn,
   webServers,
-} from './cluster.ts'
-import { install } from './installation.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import { Bird } from '../framework/routers/bird.ts'
+import { until } from '../framework/until.ts'
 import { addSecondNetwork, enableFirewall, removeSecondNetwork, sh } from './second-network.ts'
-import { until } from './until.ts'
 
 /** Prints everything that the return path may change. kube-proxy writes its own tables at any time. */
 const SNAPSHOT =

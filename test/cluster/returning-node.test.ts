@@ -4,13 +4,24 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { claimsDuring } from '../e2e/arp-claims.ts'
-import { arp, serviceYaml } from '../e2e/harness.ts'
-import { addressesOf, apply, client, dir, kubectl, node, router, setPort, signalOn, webServers } from './cluster.ts'
-import { install } from './installation.ts'
-import { answersAlone, Load } from './load.ts'
-import { startAgain } from './setup/node.ts'
-import { until } from './until.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  dir,
+  kubectl,
+  node,
+  router,
+  setPort,
+  signalOn,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import { startAgain } from '../framework/kubernetes/setup/node.ts'
+import { arp, serviceYaml } from '../framework/lab/harness.ts'
+import { claimsDuring } from '../framework/traffic/arp-claims.ts'
+import { answersAlone, Load } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 /** TCP retransmits after 13 s, and then after 26 s. */
 const LINK_DOWN_MS = 15_000

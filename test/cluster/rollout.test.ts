@@ -3,8 +3,6 @@ import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { LEAVING_MS } from '../../src/control/speaker/announce/recent-changes.ts'
-import { serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
 import {
   addressesOf,
   apply,
@@ -18,12 +16,14 @@ import {
   reach,
   rolledOut,
   webServers,
-} from './cluster.ts'
-import { speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { speakerLog, startKubeProxy, stopKubeProxy } from '../framework/kubernetes/daemons.ts'
+import { install, startRouter } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { noRequestFails } from '../framework/traffic/requests.ts'
+import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
-import { install, startRouter } from './installation.ts'
-import { noRequestFails } from './requests.ts'
-import { until } from './until.ts'
 
 const SECRET = `
 apiVersion: v1

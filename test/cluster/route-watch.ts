@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { plan, router } from './cluster.ts'
-import { until } from './until.ts'
+import { plan, router } from '../framework/kubernetes/cluster.ts'
+import { until } from '../framework/until.ts'
 
 const LOOK_MS = 100
 /** Sessions that end soon after a change count as part of it. */

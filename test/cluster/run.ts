@@ -13,11 +13,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labDirectory } from '../../src/lab/index.ts'
+import { frrArchive, metallbArchive, setUp, upstreamArchive } from '../framework/kubernetes/setup/images.ts'
+import { publishReleases } from '../framework/kubernetes/setup/published.ts'
+import { LAST_RELEASE, RELEASES, type Release, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { onClient, planOf, removeCluster, startCluster } from '../framework/kubernetes/setup/start.ts'
 import { CI_CLUSTERS, CLUSTERS, type TestCluster } from './clusters.ts'
-import { frrArchive, metallbArchive, setUp, upstreamArchive } from './setup/images.ts'
-import { publishReleases } from './setup/published.ts'
-import { LAST_RELEASE, RELEASES, type Release, releaseAt } from './setup/releases.ts'
-import { onClient, planOf, removeCluster, startCluster } from './setup/start.ts'
 
 /** Each earlier release takes a build of its own, so only these scenarios get their images. */
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {

@@ -3,11 +3,22 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { serviceYaml } from '../e2e/harness.ts'
-import { Bird } from '../interop/bird.ts'
-import { addressesOf, apply, configure, dir, kubectl, NAMESPACE, plan, router, shell, webServers } from './cluster.ts'
-import { commandsOf, install } from './installation.ts'
-import { until } from './until.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  dir,
+  kubectl,
+  NAMESPACE,
+  plan,
+  router,
+  shell,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { commandsOf, install } from '../framework/kubernetes/installation.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { Bird } from '../framework/routers/bird.ts'
+import { until } from '../framework/until.ts'
 
 const ours = (kind: string, name: string, spec: string, version = 'v1beta1') => `
 apiVersion: metallb.io/${version}

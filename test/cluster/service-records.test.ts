@@ -6,7 +6,6 @@ import { OWNER_ANNOTATION, POOL_ANNOTATION } from '../../src/core/service.ts'
 import { RECORD_NAMES, recordOf, type ServiceRecords } from '../../src/core/service-records.ts'
 import { must } from '../../src/lab/index.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
-import { serviceYaml } from '../e2e/harness.ts'
 import {
   addressesOf,
   dir,
@@ -17,11 +16,12 @@ import {
   rolledOut,
   setServiceType,
   shell,
-} from './cluster.ts'
-import { applyRelease, commandsOf, restartSpeaker } from './installation.ts'
-import { Load, SERVICES } from './load.ts'
-import { needs, releaseAt } from './setup/releases.ts'
-import { until } from './until.ts'
+} from '../framework/kubernetes/cluster.ts'
+import { applyRelease, commandsOf, restartSpeaker } from '../framework/kubernetes/installation.ts'
+import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
+import { Load, SERVICES } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 const RELEASE = releaseAt('6a136a20')
 

@@ -3,15 +3,26 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, test } from 'node:test'
 import { Probe, SERVICE_RANGE } from '../../src/lab/index.ts'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
-import { eventually } from '../e2e/eventually.ts'
-import type { Frr } from '../interop/frr.ts'
-import { addressesOf, apply, client, configure, kubectl, metallbctl, node, plan, shell, webServers } from './cluster.ts'
-import { install, startRouter } from './installation.ts'
-import { answersAlone } from './load.ts'
-import { BUSYBOX_IMAGE } from './setup/components.ts'
-import { needs, releaseAt } from './setup/releases.ts'
-import { until } from './until.ts'
+import { eventually } from '../framework/eventually.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  configure,
+  kubectl,
+  metallbctl,
+  node,
+  plan,
+  shell,
+  webServers,
+} from '../framework/kubernetes/cluster.ts'
+import { install, startRouter } from '../framework/kubernetes/installation.ts'
+import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
+import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { answersAlone } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 const RELEASE = releaseAt('6a136a20')
 const GUIDE = readFileSync('docs/guide/shared-address.md', 'utf8')

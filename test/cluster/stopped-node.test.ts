@@ -1,11 +1,11 @@
 /** Clients leave a node whose kernel still answers ARP and NDP. test/upstream runs the same events beside upstream. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
+import { emptyCluster } from '../framework/kubernetes/cluster.ts'
+import { onAllMachines } from '../framework/kubernetes/machine.ts'
 import { EVENTS } from '../upstream/events.ts'
 import { Experiment } from '../upstream/experiment.ts'
-import { onAllMachines } from '../upstream/machine.ts'
 import { failingSeconds } from '../upstream/results.ts'
-import { emptyCluster } from './cluster.ts'
 
 /** With policy Local upstream needs 5 to 8 s. With Cluster it waits for Kubernetes, which needs at least 40 s. */
 const MAX_FAILING_SECONDS = { Local: 12, Cluster: 20 }

@@ -1,15 +1,26 @@
 /** MetalLB as the README installs it: a client reaches Services by layer 2 and by BGP, also after a node has failed. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
-import { eventually } from '../e2e/eventually.ts'
-import { POOL_SIX, serviceYaml } from '../e2e/harness.ts'
-import type { Frr } from '../interop/frr.ts'
+import { eventually } from '../framework/eventually.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  kubectl,
+  metallbctl,
+  node,
+  owner,
+  reach,
+  setPort,
+  shell,
+} from '../framework/kubernetes/cluster.ts'
+import { installAsReadmeSays, startRouter } from '../framework/kubernetes/installation.ts'
+import { POOL_SIX, serviceYaml } from '../framework/lab/harness.ts'
+import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { Load, successorOf } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 import { nodeOfActiveController } from './active-controller.ts'
-import { addressesOf, apply, client, kubectl, metallbctl, node, owner, reach, setPort, shell } from './cluster.ts'
-import { installAsReadmeSays, startRouter } from './installation.ts'
-import { Load, successorOf } from './load.ts'
-import { until } from './until.ts'
 
 const ROUTED = '203.0.113.1'
 const ROUTED_SERVICE = serviceYaml('routed', 'web', `loadBalancerIP: ${ROUTED}, externalTrafficPolicy: Local`)

@@ -8,14 +8,29 @@ import { parseAllDocuments, stringify } from 'yaml'
 import { daemonSets, type PodResource, pods, secrets } from '../../src/api/index.ts'
 import { FRR_K8S_SETTLE_SECONDS } from '../../src/control/operator/index.ts'
 import { must } from '../../src/lab/index.ts'
-import type { Frr } from '../interop/frr.ts'
-import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../upstream.ts'
-import { apply, configure, emptyCluster, kube, kubectl, NAMESPACE as namespace, rolledOut, shell } from './cluster.ts'
-import { commandsOf, installedByOperator, LAYER_2, metallbResource, startRouter } from './installation.ts'
+import {
+  apply,
+  configure,
+  emptyCluster,
+  kube,
+  kubectl,
+  NAMESPACE as namespace,
+  rolledOut,
+  shell,
+} from '../framework/kubernetes/cluster.ts'
+import {
+  commandsOf,
+  installedByOperator,
+  LAYER_2,
+  metallbResource,
+  startRouter,
+} from '../framework/kubernetes/installation.ts'
+import type { Frr } from '../framework/routers/frr.ts'
+import { until } from '../framework/until.ts'
+import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../framework/upstream-files.ts'
 import { serveByBgp } from './modes.ts'
 import { allows } from './network-policies.ts'
 import { keepsRoute } from './route-watch.ts'
-import { until } from './until.ts'
 
 const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/guide/operator.md', "Replace upstream's operator")
 

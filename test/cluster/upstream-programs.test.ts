@@ -3,14 +3,25 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
-import { parseManifests } from '../contract/manifests.ts'
-import { upstreamFolder } from '../programs.ts'
-import { apply, emptyCluster, kube, kubectl, metallbctl, plan, podsOf, reach, rolledOut, shell } from './cluster.ts'
-import { restartSpeaker } from './installation.ts'
-import { Load } from './load.ts'
-import { OwnerWatch, REQUEST_INTERVAL_MS } from './owner-watch.ts'
-import { UPSTREAM_VERSIONS } from './setup/releases.ts'
-import { until } from './until.ts'
+import { parseManifests } from '../framework/deploy/manifests.ts'
+import {
+  apply,
+  emptyCluster,
+  kube,
+  kubectl,
+  metallbctl,
+  plan,
+  podsOf,
+  reach,
+  rolledOut,
+  shell,
+} from '../framework/kubernetes/cluster.ts'
+import { restartSpeaker } from '../framework/kubernetes/installation.ts'
+import { OwnerWatch, REQUEST_INTERVAL_MS } from '../framework/kubernetes/owner-watch.ts'
+import { UPSTREAM_VERSIONS } from '../framework/kubernetes/setup/releases.ts'
+import { upstreamFolder } from '../framework/programs.ts'
+import { Load } from '../framework/traffic/load.ts'
+import { until } from '../framework/until.ts'
 
 /**
  * Upstream's speakers take part in no handover, so the former and the next owner both answer for up to a second while a

@@ -1,8 +1,8 @@
 /** Upstream's installations, to switch from. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseManifests } from '../contract/manifests.ts'
-import { readUpstream } from '../upstream.ts'
+import { parseManifests } from '../framework/deploy/manifests.ts'
+import { readUpstream } from '../framework/upstream-files.ts'
 
 /** Our images stand in for upstream's, which the nodes do not have. */
 export function withOurImages(text: string): string {

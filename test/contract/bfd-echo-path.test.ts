@@ -5,8 +5,8 @@ import { echoPath } from '../../src/adapters/linux/bfd/echo-socket.ts'
 import { RouteQuery } from '../../src/adapters/linux/netlink/route-query.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import type { LivenessTarget } from '../../src/ports/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const ip = (text: string) => parseAddress(text)!
 

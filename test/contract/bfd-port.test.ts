@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
 import { BfdReceivers } from '../../src/adapters/linux/bfd/receivers.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
-import { isolateLoopback } from './loopback.ts'
+import { isolateLoopback } from '../framework/lab/loopback.ts'
 
 isolateLoopback()
 

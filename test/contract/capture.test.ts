@@ -6,8 +6,8 @@ import { connect, createServer } from 'node:net'
 import { before, describe, test } from 'node:test'
 import { openCapture } from '../../src/adapters/linux/index.ts'
 import { formatAddress, parseAddress } from '../../src/core/ip/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 describe("the kernel's filter of a capture", { skip: whyNoRoot() ?? false }, () => {
   before(() => {

@@ -6,8 +6,8 @@ import { NETLINK_ROUTE, NetlinkClient } from '../../src/adapters/linux/netlink/r
 import { listRoutes } from '../../src/adapters/linux/netlink/routing-messages.ts'
 import { hasRouteTo } from '../../src/adapters/system/udp.ts'
 import { formatAddress } from '../../src/core/ip/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 /** A fresh network with two links. The functions run commands of `ip`, and return the next hops after them. */
 function network(t: TestContext) {

@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { before, test } from 'node:test'
 import { run } from '../../src/lab/command.ts'
 import { isInstalled } from '../../src/lab/index.ts'
-import { checkMonitors, containerOf, type Manifest, parseManifests } from './manifests.ts'
+import { checkMonitors, containerOf, type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
 
 const skip = isInstalled('kubectl') ? false : 'kubectl is not installed'
 const flavours = new Map<string, Manifest[]>()

@@ -2,7 +2,7 @@
  * Expected effects of chart values. Each has a new value, a line that it adds to the objects, and other values that it
  * needs. A line that begins with `-` is removed instead.
  */
-import type { Values } from './helm.ts'
+import type { Values } from '../framework/deploy/helm.ts'
 
 export type Effect = readonly [value: unknown, line: string, given?: Values]
 export type Effects = Readonly<Record<string, Effect>>

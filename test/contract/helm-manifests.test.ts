@@ -7,8 +7,8 @@ import { test } from 'node:test'
 import { must } from '../../src/lab/command.ts'
 import { render } from '../../tools/manifests/chart.ts'
 import { writeAllInOne, writeChart } from '../../tools/manifests/release.ts'
-import { CHART, HELM, helmMissing, linesOf } from './helm.ts'
-import { containerOf, parseManifests } from './manifests.ts'
+import { CHART, HELM, helmMissing, linesOf } from '../framework/deploy/helm.ts'
+import { containerOf, parseManifests } from '../framework/deploy/manifests.ts'
 
 const skip = helmMissing()
 

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../upstream.ts'
-import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from './helm.ts'
-import { containerOf, type Manifest, parseManifests } from './manifests.ts'
+import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from '../framework/deploy/helm.ts'
+import { containerOf, type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
+import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../framework/upstream-files.ts'
 
 const NATIVE = { frrk8s: { enabled: false }, crds: { enabled: false } }
 const FRR = merged(NATIVE, valueAt('speaker.frr.enabled', true))

@@ -6,10 +6,21 @@ import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import { parseFlags } from '../../src/apps/flags.ts'
 import { nodeAgentFlags } from '../../src/apps/node-agent/flags.ts'
 import { speakerFlags } from '../../src/apps/speaker/flags.ts'
-import { CHART, helm, helmMissing, linesOf, merged, render, template, type Values, valueAt, valuesOf } from './helm.ts'
+import {
+  CHART,
+  helm,
+  helmMissing,
+  linesOf,
+  merged,
+  render,
+  template,
+  type Values,
+  valueAt,
+  valuesOf,
+} from '../framework/deploy/helm.ts'
+import { checkMonitors, containerOf, type Manifest } from '../framework/deploy/manifests.ts'
 import { FRR_K8S_VALUES } from './helm-frr-k8s-values.ts'
 import { METALLB_VALUES } from './helm-metallb-values.ts'
-import { checkMonitors, containerOf, type Manifest } from './manifests.ts'
 
 const skip = helmMissing()
 

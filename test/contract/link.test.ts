@@ -7,9 +7,9 @@ import { macBytes } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
 import { FakeLink } from '../../src/testing/fake-link.ts'
-import { whyNoRoot } from '../skip.ts'
-import { backlogDrops } from './backlog.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { backlogDrops } from '../framework/lab/backlog.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 import { EVERYONE, frameTo, type LinkPair, LONG_BURST, linkContract, next } from './link.ts'
 
 linkContract('simulated', () => ({ ...FakeLink.pair(), rightMac: Uint8Array.of(2, 0, 0, 0, 0, 2) }))

@@ -9,9 +9,9 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { parse } from 'yaml'
 import { run } from '../../src/lab/command.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { helmMissing, merged, render, type Values, valueAt } from './helm.ts'
-import { RULES, type Rule } from './monitoring.ts'
+import { helmMissing, merged, render, type Values, valueAt } from '../framework/deploy/helm.ts'
+import { RULES, type Rule } from '../framework/deploy/monitoring.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 test('the generated alerts and dashboards are up to date', async () => {
   const { code, stderr } = await run([process.execPath, 'tools/generate-monitoring.ts', '--check'])

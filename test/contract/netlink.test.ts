@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { RoutingNetlink } from '../../src/adapters/linux/netlink/socket.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const skip = whyNoRoot() ?? false
 

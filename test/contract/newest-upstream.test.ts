@@ -5,9 +5,9 @@ import { test } from 'node:test'
 import { crds } from '../../src/api/crds.ts'
 import { frrK8sCrds } from '../../src/api/frr-k8s-crds.ts'
 import type { CustomResourceDefinition, Schema } from '../../src/api/schema.ts'
-import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../upstream.ts'
-import { CHART, pathsOf } from './helm.ts'
-import { parseManifests } from './manifests.ts'
+import { CHART, pathsOf } from '../framework/deploy/helm.ts'
+import { parseManifests } from '../framework/deploy/manifests.ts'
+import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../framework/upstream-files.ts'
 
 /** Where our schema would drop, refuse or change what upstream's stores. */
 function gaps(path: string, upstream: Schema, ours: Schema | undefined): string[] {

@@ -4,8 +4,8 @@ import { test } from 'node:test'
 import type { MetalLBSpec } from '../../src/api/index.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
 import { desiredObjects } from '../../src/control/operator/index.ts'
-import { helmMissing, linesOf, merged, render, type Values } from './helm.ts'
-import type { Manifest } from './manifests.ts'
+import { helmMissing, linesOf, merged, render, type Values } from '../framework/deploy/helm.ts'
+import type { Manifest } from '../framework/deploy/manifests.ts'
 
 const flavours = readFlavours()
 const tolerations = [{ key: 'edge', operator: 'Exists' }]

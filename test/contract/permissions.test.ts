@@ -8,7 +8,7 @@ import { TYPES } from '../../src/control/controller/webhooks/endpoints.ts'
 import type { ResourceType } from '../../src/core/object.ts'
 import type { KubeJson } from '../../src/lab/apiserver/index.ts'
 import { isAllowed, Store } from '../../src/lab/apiserver/index.ts'
-import { type Daemon, unusedPermissions } from './granted.ts'
+import { type Daemon, unusedPermissions } from '../framework/deploy/granted.ts'
 
 const NAMESPACE = 'metallb-system'
 const VERBS: Readonly<Record<string, string>> = { replace: 'update' }

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { after, before, describe, test } from 'node:test'
 import { RouteQuery } from '../../src/adapters/linux/netlink/route-query.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const ip = (text: string) => parseAddress(text)!
 

@@ -11,8 +11,8 @@ import { waitFor } from '../../src/lab/wait.ts'
 import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'
 import { decodeRouterPacket, encodeRouterPacket, groupMac } from '../../src/protocols/ndp/index.ts'
 import { FakeInterfaces } from '../../src/testing/fake-speaker.ts'
-import { whyNoRoot } from '../skip.ts'
-import { currentInterfaces, enterFreshNetwork } from './fresh-network.ts'
+import { currentInterfaces, enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 import { next } from './link.ts'
 
 const ALL_NODES = parseAddress('ff02::1')!.value

@@ -6,8 +6,8 @@ import { test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
 import { linuxRouterWatch } from '../../src/adapters/linux/index.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const PORT = 179
 const ip = (...commands: string[]) => execFileSync('ip', ['-batch', '-'], { input: commands.join('\n') })

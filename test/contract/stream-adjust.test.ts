@@ -8,8 +8,8 @@ import { parseAddress } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
 import type { Stream, StreamAdjustment, StreamEvents } from '../../src/ports/index.ts'
 import { freePort } from '../../src/testing/free-port.ts'
-import { isolateLoopback } from './loopback.ts'
-import { whyNoTcpAo } from './tcp-ao.ts'
+import { isolateLoopback } from '../framework/lab/loopback.ts'
+import { whyNoTcpAo } from '../framework/lab/tcp-ao.ts'
 
 /** The kernel counts dropped segments per network namespace, and connections of earlier tests may still retransmit. */
 beforeEach(isolateLoopback)

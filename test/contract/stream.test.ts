@@ -10,7 +10,7 @@ import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { FakeStreams } from '../../src/testing/fake-stream.ts'
 import { freePort } from '../../src/testing/free-port.ts'
-import { isolateLoopback } from './loopback.ts'
+import { isolateLoopback } from '../framework/lab/loopback.ts'
 import { streamContract } from './stream.ts'
 
 isolateLoopback()

@@ -8,8 +8,8 @@ import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.t
 import { waitFor } from '../../src/lab/index.ts'
 import { TRACE_MARK, type TracedPacket } from '../../src/ports/index.ts'
 import { datagramFrame, echoFrame, resetFrame, synFrame } from '../../src/protocols/tcp/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { enterFreshNetwork } from './fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const ip = (text: string) => parseAddress(text)!
 const macs = { source: '02:00:00:00:00:02' as Mac, destination: '02:00:00:00:00:01' as Mac }

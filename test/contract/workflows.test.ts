@@ -4,8 +4,8 @@ import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { run } from '../../src/lab/index.ts'
-import { RELEASE_TOOLS } from '../programs.ts'
-import { whyNotInstalled } from '../skip.ts'
+import { RELEASE_TOOLS } from '../framework/programs.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const ACTIONLINT = join(RELEASE_TOOLS, 'actionlint')
 

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { after, before, describe, test } from 'node:test'
 import { pods, type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, nodeCommand, startLab, waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const COUNT = 1000

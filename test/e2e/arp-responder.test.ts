@@ -11,9 +11,9 @@ import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.t
 import { waitFor } from '../../src/lab/wait.ts'
 import { REPLY, REQUEST } from '../../src/protocols/arp/index.ts'
 import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
-import { backlogDrops } from '../contract/backlog.ts'
-import { whyNoRoot } from '../skip.ts'
-import { buildSegment, Client, Node, tearDown } from './arp-segment.ts'
+import { buildSegment, Client, Node, tearDown } from '../framework/lab/arp-segment.ts'
+import { backlogDrops } from '../framework/lab/backlog.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   let client: Client

@@ -5,10 +5,10 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { BIRD, Bird } from '../interop/bird.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { BGP_GUIDE, birdConfig, prepareRouter, serveWeb } from './bgp-router.ts'
-import { answers, whyNoLab } from './harness.ts'
+import { answers, whyNoLab } from '../framework/lab/harness.ts'
+import { BGP_GUIDE, birdConfig, prepareRouter, serveWeb } from '../framework/routers/bgp-router.ts'
+import { BIRD, Bird } from '../framework/routers/bird.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const ADDRESS = '203.0.113.0'
 /** Pods on the nodes that do not fail, so that only the loss of the path is tested. */

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { type Attempt, type Lab, type LabOptions, Probe, startLab, waitFor } from '../../src/lab/index.ts'
-import { Frr } from '../interop/frr.ts'
-import { BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from './bgp-router.ts'
-import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
+import { Frr } from '../framework/routers/frr.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PREFIX = '203.0.113.0/32'

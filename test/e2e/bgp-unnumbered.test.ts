@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { Frr } from '../interop/frr.ts'
-import { BGP_GUIDE, prepareRouter, serveWeb, whyNoFrr } from './bgp-router.ts'
-import { answers, whyNoLab } from './harness.ts'
+import { answers, whyNoLab } from '../framework/lab/harness.ts'
+import { BGP_GUIDE, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
+import { Frr } from '../framework/routers/frr.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PREFIX = '203.0.113.0/32'

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
 import { type Lab, run, serveRequests, startLab } from '../../src/lab/index.ts'
-import { BIRD, Bird } from '../interop/bird.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { BGP_GUIDE, birdConfig } from './bgp-router.ts'
+import { eventually } from '../framework/eventually.ts'
+import { serveDemo, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
+import { BIRD, Bird } from '../framework/routers/bird.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 import { accessibilityFaults, go, layoutFaults, NARROW, type Opened, openConsole, WIDE } from './browser.ts'
-import { eventually } from './eventually.ts'
-import { serveDemo, serviceYaml, whyNoLab } from './harness.ts'
 
 describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD) ?? false }, () => {
   let lab: Lab

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type DHCPLeaseResource, dhcpLeases, events, services } from '../../src/api/index.ts'
 import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { KEA } from '../programs.ts'
-import { whyNotInstalled } from '../skip.ts'
+import { podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { KEA } from '../framework/programs.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 import { DhcpServer, lan, type ServerKind, type ServerSettings } from './dhcp-server.ts'
-import { podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
 export function whyNoDhcpLab(): string | undefined {
   return whyNoLab() ?? whyNotInstalled('dnsmasq', KEA)

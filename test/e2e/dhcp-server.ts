@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Host, waitFor } from '../../src/lab/index.ts'
-import { Daemons } from '../interop/daemon.ts'
-import { KEA } from '../programs.ts'
+import { Daemons } from '../framework/daemon.ts'
+import { KEA } from '../framework/programs.ts'
 
 export const SERVERS = ['dnsmasq', 'kea'] as const
 export type ServerKind = (typeof SERVERS)[number]

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs'
 import { type TestContext, test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
-import { capture } from '../interop/capture.ts'
+import { capture } from '../framework/traffic/capture.ts'
 import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
 import { SERVERS } from './dhcp-server.ts'
 

@@ -6,9 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { services } from '../../src/api/index.ts'
 import { run, waitFor } from '../../src/lab/index.ts'
 import { METALLBCTL } from '../faults/scene.ts'
+import { isAnswered, serviceYaml } from '../framework/lab/harness.ts'
 import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
 import { lan, SERVERS, type ServerKind, type ServerSettings } from './dhcp-server.ts'
-import { isAnswered, serviceYaml } from './harness.ts'
 
 const skip = whyNoDhcpLab() ?? false
 const RANGE = [30, 250] as const

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
+import { isAnswered } from '../framework/lab/harness.ts'
 import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
 import { lan } from './dhcp-server.ts'
-import { isAnswered } from './harness.ts'
 
 test('a Service gets the address that the DHCP server reserves for its name, and gives it back', {
   skip: whyNoDhcpLab() ?? false,

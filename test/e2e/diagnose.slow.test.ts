@@ -4,10 +4,10 @@ import { after, before, describe, test } from 'node:test'
 import { CATALOGUE } from '../faults/catalogue.ts'
 import { askOnce, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
 import { buildLabScene, type LabScene } from '../faults/scene.ts'
-import { BIRD } from '../interop/bird.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { eventually } from './eventually.ts'
-import { whyNoLab } from './harness.ts'
+import { eventually } from '../framework/eventually.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { BIRD } from '../framework/routers/bird.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene

@@ -8,10 +8,10 @@ import { askOnce, HEALTHY, type Outcome } from '../faults/fault.ts'
 import { service } from '../faults/objects.ts'
 import { buildLabScene, type LabScene, METALLBCTL, SERVICES } from '../faults/scene.ts'
 import { hasAddress } from '../faults/symptoms.ts'
-import { BIRD } from '../interop/bird.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { eventually } from './eventually.ts'
-import { whyNoLab } from './harness.ts'
+import { eventually } from '../framework/eventually.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { BIRD } from '../framework/routers/bird.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { EchoSocket } from '../../src/adapters/linux/heartbeat/echo-socket.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
-import { whyNoRoot } from '../skip.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 for (const text of ['127.0.0.1', '::1'])
   test(`the kernel at ${text} replies, and only the reply to the own request counts`, {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { serveDemo, whyNoLab } from './harness.ts'
+import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 

@@ -11,7 +11,7 @@ import { after, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 import type { Command } from './heartbeat-node.ts'
 
 const NAMESPACE = `hbtest${process.pid}`

@@ -6,8 +6,8 @@ import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import { must, run } from '../../src/lab/index.ts'
 import { buildInfo } from '../../tools/build-info.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { IMAGES, imageRoot, whyNoImages } from './image-root.ts'
+import { IMAGES, imageRoot, whyNoImages } from '../framework/deploy/image-root.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const SLOW = { timeoutMs: 900_000 }
 

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline'
 import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, longestGap, Probe, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
-import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']

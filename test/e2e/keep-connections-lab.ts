@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { type Host, inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
-import { clientBehindRouter, OpenConnections } from '../connections/index.ts'
+import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
 
 export const ADDRESSES = ['203.0.113.1', '2001:db8:113::1'] as const
 export const COUNT = 10

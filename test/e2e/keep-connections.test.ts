@@ -1,7 +1,7 @@
 /** Keeping connections, with real conntrack and DNAT, in both IP families. The slow file beside it has the faults. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { whyNoRoot, whyNotInstalled } from '../skip.ts'
+import { whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
 import { ADDRESSES, allAre, COUNT, KeepingLab, TABLE, urlOf } from './keep-connections-lab.ts'
 
 test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack') }, async t => {

@@ -18,7 +18,7 @@ import {
   tearDown,
   waitFor,
 } from '../../src/lab/index.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const METALLBCTL = fileURLToPath(new URL('../../bin/metallbctl.js', import.meta.url))

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { test } from 'node:test'
 import { run, tearDown } from '../../src/lab/index.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const GUIDE = readFileSync('docs/guide/lab.md', 'utf8')
 const LAB = 'labguide'

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { after, before, describe, test } from 'node:test'
 import { endpointSlices, nodes, services } from '../../src/api/kubernetes/index.ts'
 import { isRunning, type Lab, labDirectory, readState, run, startLab, tearDown, waitFor } from '../../src/lab/index.ts'
-import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']

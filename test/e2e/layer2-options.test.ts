@@ -11,7 +11,7 @@ import {
   startLab,
   waitFor,
 } from '../../src/lab/index.ts'
-import { addressOf, podsReady, serveDemo, whyNoLab } from './harness.ts'
+import { addressOf, podsReady, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { arp, serveDemo, whyNoLab } from './harness.ts'
+import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 

@@ -10,8 +10,8 @@ import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_IPV6, encodeFrame, linkLocal } from '../../src/protocols/ethernet/index.ts'
 import { encodePacket, type NdpMessage, type Received, readFrame, textOf } from '../../src/protocols/ndp/index.ts'
 import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
-import { whyNoRoot } from '../skip.ts'
-import { buildSegment, ip, Node, tearDown } from './arp-segment.ts'
+import { buildSegment, ip, Node, tearDown } from '../framework/lab/arp-segment.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 
 const VIP = '2001:db8::f'
 

@@ -7,7 +7,7 @@ import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { decodeArp, REPLY } from '../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
 import { readFrame } from '../../src/protocols/ndp/index.ts'
-import { requestFrame } from './request-frame.ts'
+import { requestFrame } from '../framework/traffic/request-frame.ts'
 
 export interface RequestStatistics {
   /** Number of requests by the number of their replies: [0] got none. */

@@ -4,7 +4,7 @@ import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { OWNER_ANNOTATION } from '../../src/core/service.ts'
 import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { arp, serveDemo, whyNoLab } from './harness.ts'
+import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
   let lab: Lab

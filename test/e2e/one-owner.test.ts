@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, nodes } from '../../src/api/index.ts'
 import { inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, arp, isAnswered, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { addressOf, arp, isAnswered, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const NAMESPACE = 'metallb-system'

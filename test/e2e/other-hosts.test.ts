@@ -12,7 +12,7 @@ import {
 } from '../../src/api/index.ts'
 import { type Host, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
-import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const namespace = 'metallb-system'
 const NODES = ['node1', 'node2']

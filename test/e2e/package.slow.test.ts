@@ -7,7 +7,7 @@ import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, type Output, run, tearDown } from '../../src/lab/index.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 
 const LAB = 'package'
 /** The oldest one is first: it lacks most. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
-import { whyNotInstalled } from '../skip.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 import { accessibilityFaults, go, launchBrowser, layoutFaults, NARROW, openPage, WIDE } from './browser.ts'
 import { type GeneratedCluster, LARGE, SIZES, serviceObjects } from './generated-cluster.ts'
 import { type GeneratedConsole, serveGenerated } from './generated-console.ts'

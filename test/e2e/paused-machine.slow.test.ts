@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { measureFailover, startLab } from '../../src/lab/index.ts'
-import { OpenConnections } from '../connections/index.ts'
-import { serveDemo, whyNoLab } from './harness.ts'
+import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
+import { OpenConnections } from '../framework/traffic/connections/index.ts'
 
 /** Longer than memberlist needs to declare a node dead. */
 const PAUSE_MS = 8000

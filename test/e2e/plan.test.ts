@@ -8,7 +8,7 @@ import { after, before, describe, test } from 'node:test'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import type { ServiceJson } from '../../src/apps/cli/plan.ts'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 

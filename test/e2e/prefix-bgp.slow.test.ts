@@ -1,10 +1,10 @@
 /** A pool that follows the prefix of its link, announced by BGP alone to a router with FRR. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Frr } from '../interop/frr.ts'
-import { whyNoFrr } from './bgp-router.ts'
-import { eventually } from './eventually.ts'
-import { prefixOf, timeToAnswer, underLoad } from './prefix-load.ts'
+import { eventually } from '../framework/eventually.ts'
+import { whyNoFrr } from '../framework/routers/bgp-router.ts'
+import { Frr } from '../framework/routers/frr.ts'
+import { prefixOf, timeToAnswer, underLoad } from '../framework/traffic/prefix-load.ts'
 import { PrefixScene, skip } from './prefix-scene.ts'
 
 const ROUTER = `router bgp 64513

@@ -1,7 +1,7 @@
 /** An IPv6 prefix that changes, with radvd. prefix.slow.test.ts has the faults. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { prefixOf } from './prefix-load.ts'
+import { prefixOf } from '../framework/traffic/prefix-load.ts'
 import { PrefixScene, skip } from './prefix-scene.ts'
 
 test('Services get the new prefix on the same nodes, and the old one answers until it ends', { skip }, async t => {

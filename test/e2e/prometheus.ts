@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { type Lab, waitFor } from '../../src/lab/index.ts'
-import { RULES } from '../contract/monitoring.ts'
-import { Daemons } from '../interop/daemon.ts'
+import { Daemons } from '../framework/daemon.ts'
+import { RULES } from '../framework/deploy/monitoring.ts'
 
 const LISTEN = '127.0.0.1:9090'
 const ACCOUNT = `

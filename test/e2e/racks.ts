@@ -8,8 +8,8 @@
  */
 import { inside, type Lab, must } from '../../src/lab/index.ts'
 import { ip } from '../../src/lab/network.ts'
-import { Frr } from '../interop/frr.ts'
-import { BFD_MS, prepareRouter } from './bgp-router.ts'
+import { BFD_MS, prepareRouter } from '../framework/routers/bgp-router.ts'
+import { Frr } from '../framework/routers/frr.ts'
 
 export const ROUTERS = ['a1', 'a2', 'b1', 'b2'] as const
 export type RouterName = (typeof ROUTERS)[number]

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { DEMO_MANIFEST, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { serviceYaml, whyNoLab } from './harness.ts'
+import { serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const FROM_SILENT = 'annotations: { metallb.io/address-pool: silent }'
 const skip = whyNoLab() ?? false

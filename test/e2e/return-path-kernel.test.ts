@@ -19,8 +19,8 @@ import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeKube, FakeRecorder } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
-import { kernelLacks, whyNoRoot, whyNotInstalled } from '../skip.ts'
-import { becomeNode, CLIENT, SERVICE, SNAPSHOT, type TwoNetworks } from './return-path-node.ts'
+import { becomeNode, CLIENT, SERVICE, SNAPSHOT, type TwoNetworks } from '../framework/lab/return-path-node.ts'
+import { kernelLacks, whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
 
 const FAMILIES = ['ipv4', 'ipv6'] as const
 const URLS = { ipv4: `http://${SERVICE.ipv4}/`, ipv6: `http://[${SERVICE.ipv6}]/` }

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { pods, services } from '../../src/api/index.ts'
 import { type Lab, must, SERVICE_RANGE, startLab, waitFor } from '../../src/lab/index.ts'
-import { claimsDuring } from './arp-claims.ts'
-import { arp, layer2Yaml, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { arp, layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { claimsDuring } from '../framework/traffic/arp-claims.ts'
 
 const POOL = layer2Yaml('lan', SERVICE_RANGE)
 /** With so many, each node has an address. */

@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test'
 import { ipAddressPools } from '../../src/api/index.ts'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Host, type Lab, measureFailover, startLab, waitFor } from '../../src/lab/index.ts'
-import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Mac } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
-import { kernelLacks, whyNoRoot } from '../skip.ts'
-import { BRIDGE, buildSegment, Client, ip, Node, tearDown } from './arp-segment.ts'
+import { BRIDGE, buildSegment, Client, ip, Node, tearDown } from '../framework/lab/arp-segment.ts'
+import { kernelLacks, whyNoRoot } from '../framework/skip.ts'
 
 const ALL = '10.77.0.240'
 /** Announced only on the lower interface, and only on the upper one. */

@@ -10,9 +10,9 @@ import type { Diagnosis } from '../../src/inspect/diagnose/index.ts'
 import { type Host, waitFor } from '../../src/lab/index.ts'
 import { nodeCommand } from '../../src/lab/programs.ts'
 import { buildLabScene, type LabScene } from '../faults/scene.ts'
-import { BIRD } from '../interop/bird.ts'
-import { whyNotInstalled } from '../skip.ts'
-import { whyNoLab } from './harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { BIRD } from '../framework/routers/bird.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const CLIENT = '192.168.10.2'
 const NAMED = ['--client', CLIENT]

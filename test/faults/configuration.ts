@@ -1,7 +1,7 @@
 /** What MetalLB and the router are configured with while nothing is broken. */
 import { SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import type { Plan } from '../../src/lab/topology.ts'
-import { serviceYaml } from '../e2e/harness.ts'
+import { serviceYaml } from '../framework/lab/harness.ts'
 
 /** A client in the network of the nodes, and one behind the router. */
 export const NEAR_CLIENT = '192.168.10.2'

@@ -1,6 +1,6 @@
 /** Addresses that a node announces by layer 2, and that clients do not find. */
 
-import { until } from '../cluster/until.ts'
+import { until } from '../framework/until.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
 import { arpAnswers, atOnce, newClientFails } from './symptoms.ts'

@@ -2,9 +2,9 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { prepareRouter } from '../e2e/bgp-router.ts'
-import { podYaml, serviceYaml } from '../e2e/harness.ts'
-import { Bird } from '../interop/bird.ts'
+import { podYaml, serviceYaml } from '../framework/lab/harness.ts'
+import { prepareRouter } from '../framework/routers/bgp-router.ts'
+import { Bird } from '../framework/routers/bird.ts'
 import { birdConfig, CONFIGURATION, FAR_CLIENT } from './configuration.ts'
 
 /** What `metallbctl diagnose -o json` prints. */

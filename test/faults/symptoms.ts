@@ -1,4 +1,4 @@
-import { until } from '../cluster/until.ts'
+import { until } from '../framework/until.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { type Scene, SERVICES } from './scene.ts'
 

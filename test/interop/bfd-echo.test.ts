@@ -7,9 +7,9 @@ import { parseAddress } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
 import { type LivenessChange, silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
-import { whyNoRoot } from '../skip.ts'
+import { RELEASES } from '../framework/routers/frr-releases.ts'
+import { whyNoRoot } from '../framework/skip.ts'
 import { addNamespace, becomeNode, cable, ip, router, tearDown } from './bfd-segment.ts'
-import { RELEASES } from './frr-releases.ts'
 
 const skip = whyNoRoot() ?? false
 

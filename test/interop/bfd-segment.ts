@@ -3,9 +3,9 @@ import { type ChildProcess, execFileSync, fork, spawn } from 'node:child_process
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { waitFor } from '../../src/lab/wait.ts'
-import { enterFreshNetwork } from '../contract/fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { inRelease } from '../framework/routers/frr-releases.ts'
 import type { Command, CommandResult } from './command-runner.ts'
-import { inRelease } from './frr-releases.ts'
 
 const made: string[] = []
 

@@ -15,11 +15,11 @@ import { waitFor } from '../../src/lab/wait.ts'
 import { type LivenessChange, type LivenessTarget, type LivenessWatch, silent } from '../../src/ports/index.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
-import { whyNoRoot } from '../skip.ts'
+import { RELEASES } from '../framework/routers/frr-releases.ts'
+import { whyNoRoot } from '../framework/skip.ts'
+import { capture } from '../framework/traffic/capture.ts'
 import { underLoad } from './bfd-load.ts'
 import { addNamespace, becomeNode, cable, type Frr, ip, router, tearDown } from './bfd-segment.ts'
-import { capture } from './capture.ts'
-import { RELEASES } from './frr-releases.ts'
 
 const options = { skip: whyNoRoot() ?? false }
 

@@ -5,11 +5,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
+import { Bird } from '../framework/routers/bird.ts'
+import { Frr, frrRouter } from '../framework/routers/frr.ts'
+import type { GoBgp } from '../framework/routers/gobgp.ts'
+import { OURS, type Router } from '../framework/routers/router.ts'
 import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
-import { Bird } from './bird.ts'
-import { Frr, frrRouter } from './frr.ts'
-import type { GoBgp } from './gobgp.ts'
-import { OURS, type Router } from './router.ts'
 import { aPeer, BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-addpath-${process.pid}`

@@ -10,8 +10,8 @@ import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
+import { OURS } from '../framework/routers/router.ts'
 import { BFD_ROUTERS, besideRouter, has, plain, running } from './bgp-scene.ts'
-import { OURS } from './router.ts'
 import { aPeer, FAST } from './speaker.ts'
 
 const NETNS = `bgp-bfd-hops-${process.pid}`

@@ -7,8 +7,8 @@ import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { must, waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
+import { birdRouter } from '../framework/routers/bird.ts'
 import { BFD_ROUTERS, besideRouter, has, plain, running } from './bgp-scene.ts'
-import { birdRouter } from './bird.ts'
 import { aPeer, type BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-bfd-${process.pid}`

@@ -9,9 +9,9 @@ import { must, waitFor } from '../../src/lab/index.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { FakeInterfaces } from '../../src/testing/fake-speaker.ts'
-import { currentInterfaces } from '../contract/fresh-network.ts'
+import { currentInterfaces } from '../framework/lab/fresh-network.ts'
+import { Bird } from '../framework/routers/bird.ts'
 import { besideRouter, has, running } from './bgp-scene.ts'
-import { Bird } from './bird.ts'
 import { aPeer, FAST } from './speaker.ts'
 
 const NETNS = `bgp-link-local-${process.pid}`

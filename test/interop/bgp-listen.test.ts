@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { must, run, waitFor } from '../../src/lab/index.ts'
+import { type Frr, frrRouter } from '../framework/routers/frr.ts'
+import { OURS } from '../framework/routers/router.ts'
 import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
-import { type Frr, frrRouter } from './frr.ts'
-import { OURS } from './router.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgp-listen-${process.pid}`

@@ -11,11 +11,11 @@ import { type AddressedPeer, settingsOf, targetOf } from '../../src/control/spea
 import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { Session } from '../../src/protocols/bgp/index.ts'
-import { enterFreshNetwork } from '../contract/fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { type Bird, birdRouter } from '../framework/routers/bird.ts'
+import { type Frr, frrRouter } from '../framework/routers/frr.ts'
+import { linkTo, OURS, type Router, unlink } from '../framework/routers/router.ts'
 import { has, plain, whyNoBgp } from './bgp-scene.ts'
-import { type Bird, birdRouter } from './bird.ts'
-import { type Frr, frrRouter } from './frr.ts'
-import { linkTo, OURS, type Router, unlink } from './router.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgp-llgr-${process.pid}`

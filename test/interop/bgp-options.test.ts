@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
+import { birdRouter } from '../framework/routers/bird.ts'
+import { frrRouter } from '../framework/routers/frr.ts'
 import { besideRouter, has, plain, running } from './bgp-scene.ts'
-import { birdRouter } from './bird.ts'
-import { frrRouter } from './frr.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgpfeat-interop-${process.pid}`

@@ -5,10 +5,10 @@ import { parseConfig } from '../../src/api/index.ts'
 import { hasOwnEndpoint } from '../../src/core/config/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { snapshotOfYaml } from '../../src/testing/acceptance.ts'
+import { birdConfig, birdRouter } from '../framework/routers/bird.ts'
+import { frrRouter } from '../framework/routers/frr.ts'
+import { THEIRS } from '../framework/routers/router.ts'
 import { besideRouter, has, plain, running } from './bgp-scene.ts'
-import { birdConfig, birdRouter } from './bird.ts'
-import { frrRouter } from './frr.ts'
-import { THEIRS } from './router.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgp-password-${process.pid}`

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
-import { enterFreshNetwork } from '../contract/fresh-network.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { Bird } from '../framework/routers/bird.ts'
+import { frrRouter } from '../framework/routers/frr.ts'
+import { linkTo, OURS, THEIRS, unlink } from '../framework/routers/router.ts'
 import { has, plain, running, whyNoBgp } from './bgp-scene.ts'
-import { Bird } from './bird.ts'
-import { frrRouter } from './frr.ts'
-import { linkTo, OURS, THEIRS, unlink } from './router.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgp-role-${process.pid}`

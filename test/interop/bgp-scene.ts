@@ -1,14 +1,14 @@
 /** The common setup of tests with one router. */
 import { after, before, describe } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
-import { enterFreshNetwork } from '../contract/fresh-network.ts'
-import { whyNoRoot, whyNotInstalled } from '../skip.ts'
-import { BIRD, birdRouter } from './bird.ts'
-import { BGPD, frrRouter } from './frr.ts'
-import { RELEASES } from './frr-releases.ts'
-import { GOBGPD, GoBgp } from './gobgp.ts'
-import { OPENBGPD } from './openbgpd.ts'
-import { linkTo, type Router, type RouterConfig, unlink } from './router.ts'
+import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
+import { BIRD, birdRouter } from '../framework/routers/bird.ts'
+import { BGPD, frrRouter } from '../framework/routers/frr.ts'
+import { RELEASES } from '../framework/routers/frr-releases.ts'
+import { GOBGPD, GoBgp } from '../framework/routers/gobgp.ts'
+import { OPENBGPD } from '../framework/routers/openbgpd.ts'
+import { linkTo, type Router, type RouterConfig, unlink } from '../framework/routers/router.ts'
+import { whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
 import { BgpSpeaker, type SpeakerOptions } from './speaker.ts'
 
 type NamedRouter = [name: string, make: (config: RouterConfig) => Router]

@@ -14,8 +14,8 @@ import { LinkRouters } from '../../src/control/speaker/bgp/index.ts'
 import { must, run, waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
+import { Frr } from '../framework/routers/frr.ts'
 import { besideRouter } from './bgp-scene.ts'
-import { Frr } from './frr.ts'
 import { aPeer, BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-unnumbered-${process.pid}`

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
+import { type Frr, frrRouter } from '../framework/routers/frr.ts'
+import { OpenBgpd } from '../framework/routers/openbgpd.ts'
+import { OURS } from '../framework/routers/router.ts'
 import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
-import { type Frr, frrRouter } from './frr.ts'
-import { OpenBgpd } from './openbgpd.ts'
-import { OURS } from './router.ts'
 import { aPeer, BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-interop-${process.pid}`

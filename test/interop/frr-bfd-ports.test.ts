@@ -5,9 +5,9 @@ import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { waitFor } from '../../src/lab/index.ts'
-import { isolateLoopback } from '../contract/loopback.ts'
+import { isolateLoopback } from '../framework/lab/loopback.ts'
+import { FrrPod } from '../framework/routers/frr-pod.ts'
 import { whyNoBgp } from './bgp-scene.ts'
-import { FrrPod } from './frr-pod.ts'
 
 isolateLoopback()
 

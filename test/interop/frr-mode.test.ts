@@ -8,10 +8,10 @@ import { frrSeries, liveness, type Query } from '../../src/apps/frr-metrics/answ
 import type { Peer } from '../../src/core/config/index.ts'
 import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
+import { type Frr, frrRouter } from '../framework/routers/frr.ts'
+import { FrrPod } from '../framework/routers/frr-pod.ts'
+import { RELEASES } from '../framework/routers/frr-releases.ts'
 import { besideRouter, has, plain } from './bgp-scene.ts'
-import { type Frr, frrRouter } from './frr.ts'
-import { FrrPod } from './frr-pod.ts'
-import { RELEASES } from './frr-releases.ts'
 import { FrrSpeaker } from './frr-speaker.ts'
 import { aPeer, FAST } from './speaker.ts'
 

@@ -7,7 +7,7 @@ import type { Community, Peer } from '../../src/core/config/index.ts'
 import { parsePrefix } from '../../src/core/ip/index.ts'
 import { FakeRecorder } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
-import type { FrrPod } from './frr-pod.ts'
+import type { FrrPod } from '../framework/routers/frr-pod.ts'
 import { FAST } from './speaker.ts'
 
 /** The BGP side of a speaker in FRR mode. */

@@ -11,7 +11,7 @@ import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import { run } from '../../src/lab/index.ts'
 import { aBgpPeer } from '../../src/testing/bgp-peer.ts'
 import { BgpSetup } from '../../src/testing/bgp-setup.ts'
-import { whyNotInstalled } from '../skip.ts'
+import { whyNotInstalled } from '../framework/skip.ts'
 
 const VTYSH = '/usr/bin/vtysh'
 

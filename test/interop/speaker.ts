@@ -12,7 +12,7 @@ import { FakeRecorder } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { anInterface, FakeInterfaces } from '../../src/testing/fake-speaker.ts'
-import { OURS, THEIRS } from './router.ts'
+import { OURS, THEIRS } from '../framework/routers/router.ts'
 
 export function aPeer(over: 'ipv4' | 'ipv6', change: Partial<Peer> = {}): Peer {
   return {

@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ipAddressPools, nodes, pods, secrets, services } from '../../src/api/index.ts'
 import { Applier, faultRules, inside, ip, must, NO_FAULTS, type NodePlan } from '../../src/lab/index.ts'
-import { ActiveFaults, type Fault, type FaultKind } from './faults.ts'
-import type { Recorder } from './history.ts'
+import { ActiveFaults, type Fault, type FaultKind } from '../framework/faults/kinds.ts'
+import { NODES, type ScheduledFault } from '../framework/faults/scenario.ts'
+import type { Recorder } from '../framework/guarantees/history.ts'
 import { signalSpeaker } from './record/speakers.ts'
-import { NODES, type ScheduledFault } from './scenario.ts'
 import type { Testbed } from './testbed/testbed.ts'
 import { addressesOf, NAMESPACE, OVERLAPPING_POOL, PEER_SECRET, pod, service } from './workload.ts'
 

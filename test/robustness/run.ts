@@ -12,14 +12,20 @@ import { setPriority } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { inside, tearDown } from '../../src/lab/index.ts'
-import { metallbArchive } from '../cluster/setup/images.ts'
-import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../cluster/setup/start.ts'
-import { check } from './check/index.ts'
-import { report, timeline } from './check/report.ts'
+import { describeFault, FAULT_KINDS, type FaultKind, HARMLESS } from '../framework/faults/kinds.ts'
+import { NODES, scenarioOf } from '../framework/faults/scenario.ts'
+import { readHistory } from '../framework/guarantees/history.ts'
+import { check } from '../framework/guarantees/index.ts'
+import { report, timeline } from '../framework/guarantees/report.ts'
+import { metallbArchive } from '../framework/kubernetes/setup/images.ts'
+import {
+  type ClusterOptions,
+  onClient,
+  planOf,
+  removeCluster,
+  startCluster,
+} from '../framework/kubernetes/setup/start.ts'
 import { type Experiment, HISTORY_FILE, runExperiment } from './experiment.ts'
-import { describeFault, FAULT_KINDS, type FaultKind, HARMLESS } from './faults.ts'
-import { readHistory } from './history.ts'
-import { NODES, scenarioOf } from './scenario.ts'
 import { startLabTestbed } from './testbed/lab.ts'
 
 const LAB_ONLY: readonly FaultKind[] = ['node-renumbered', 'health-port-opens']

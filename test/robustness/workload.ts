@@ -1,8 +1,8 @@
 /** The configuration of MetalLB and of the router, and the Services that clients use. */
 import type { KubeObject } from '../../src/core/object.ts'
 import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
-import type { WatchedService } from './history.ts'
-import type { Options } from './scenario.ts'
+import type { Options } from '../framework/faults/scenario.ts'
+import type { WatchedService } from '../framework/guarantees/history.ts'
 
 export const NAMESPACE = 'metallb-system'
 const PASSWORD = 'secret'

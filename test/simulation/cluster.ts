@@ -1,6 +1,6 @@
 /** A simulated cluster, in which faults begin and end. */
 import { ipAddressPools, nodes } from '../../src/api/index.ts'
-import type { Fault, FaultKind } from '../robustness/faults.ts'
+import type { Fault, FaultKind } from '../framework/faults/kinds.ts'
 import { ControlPlane } from './kubernetes/control-plane.ts'
 import { startController } from './kubernetes/controller.ts'
 import { named } from './kubernetes/objects.ts'

@@ -1,8 +1,8 @@
 /** Simulates clusters under random faults, and checks each history against docs/guide/guarantees.md. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
-import { check, type Result } from '../robustness/check/index.ts'
-import { clock, report, timeline } from '../robustness/check/report.ts'
+import { check, type Result } from '../framework/guarantees/index.ts'
+import { clock, report, timeline } from '../framework/guarantees/report.ts'
 import { type Scenario, scenarioOf } from './scenario.ts'
 import { shrink } from './shrink.ts'
 import { simulate } from './simulate.ts'

@@ -1,6 +1,6 @@
 /** What a seed stands for: a cluster, its options, its Services and its faults. */
-import { FAULT_KINDS, type FaultKind, HARMLESS, SIMULATED_KINDS } from '../robustness/faults.ts'
-import { Dice, type ScheduledFault, scheduleOf } from '../robustness/scenario.ts'
+import { FAULT_KINDS, type FaultKind, HARMLESS, SIMULATED_KINDS } from '../framework/faults/kinds.ts'
+import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
 import { nodeNames } from './network/plan.ts'
 import { type ServicePlan, type Setup, servicePlan } from './setup.ts'
 

@@ -1,7 +1,7 @@
 /** What a simulated cluster consists of. */
 
-import type { WatchedService } from '../robustness/history.ts'
-import type { Options } from '../robustness/scenario.ts'
+import type { Options } from '../framework/faults/scenario.ts'
+import type { WatchedService } from '../framework/guarantees/history.ts'
 import type { Conditions } from './network/links.ts'
 import { nodeNames } from './network/plan.ts'
 

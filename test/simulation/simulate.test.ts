@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { check } from '../robustness/check/index.ts'
+import { check } from '../framework/guarantees/index.ts'
 import { type Scenario, scenarioOf } from './scenario.ts'
 import { plainSetup } from './setup.ts'
 import { shrink } from './shrink.ts'

@@ -1,6 +1,6 @@
 /** Runs a scenario, and returns its history. The same scenario always gives the same one. */
-import { boundMs } from '../robustness/check/bounds.ts'
-import type { Event, History } from '../robustness/history.ts'
+import { boundMs } from '../framework/guarantees/bounds.ts'
+import type { Event, History } from '../framework/guarantees/history.ts'
 import { Client } from './client/client.ts'
 import { Cluster } from './cluster.ts'
 import type { Scenario } from './scenario.ts'

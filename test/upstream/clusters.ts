@@ -1,5 +1,5 @@
 /** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
-import type { ClusterOptions } from '../cluster/setup/start.ts'
+import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 import type { EventName } from './events.ts'
 
 export interface ComparedCluster extends ClusterOptions {

@@ -1,13 +1,13 @@
 /** Installs once, and then for each event: brings the cluster to the same state, runs the event and measures. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type PodResource, pods } from '../../src/api/index.ts'
-import { apply, client, kube, kubectl } from '../cluster/cluster.ts'
-import { OwnerWatch } from '../cluster/owner-watch.ts'
-import { until } from '../cluster/until.ts'
-import { OpenConnections } from '../connections/index.ts'
+import { apply, client, kube, kubectl } from '../framework/kubernetes/cluster.ts'
+import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
+import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
+import { OpenConnections } from '../framework/traffic/connections/index.ts'
+import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
 import { install, namespaceOf } from './installations.ts'
-import { MACHINES, type Machine, onAllMachines } from './machine.ts'
 import { NewConnections } from './new-connections.ts'
 import {
   type Installation,

@@ -1,12 +1,12 @@
 /** Runs the events of one cluster, and writes the result of each. run.ts starts it on the cluster's client. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { kube } from '../cluster/cluster.ts'
+import { kube } from '../framework/kubernetes/cluster.ts'
+import { onAllMachines } from '../framework/kubernetes/machine.ts'
 import type { ComparedCluster } from './clusters.ts'
 import { EVENTS, type EventName } from './events.ts'
 import { Experiment } from './experiment.ts'
 import { keepLogs, saveLogs } from './logs.ts'
-import { onAllMachines } from './machine.ts'
 import { rowsOf } from './report.ts'
 import { type EventResult, SERVICES } from './results.ts'
 

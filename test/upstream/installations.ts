@@ -1,11 +1,11 @@
 /** Three installations in one cluster, with the shipped manifests but for namespace, class, ports and webhooks. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { apply, kubectl, NAMESPACE } from '../cluster/cluster.ts'
-import { writeKustomization } from '../cluster/installation.ts'
-import { NEWEST_UPSTREAM } from '../cluster/setup/releases.ts'
-import { type Manifest, parseManifests } from '../contract/manifests.ts'
-import { upstreamFolder } from '../programs.ts'
+import { type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
+import { apply, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
+import { writeKustomization } from '../framework/kubernetes/installation.ts'
+import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
+import { upstreamFolder } from '../framework/programs.ts'
 import { INSTALLATIONS, type Installation } from './results.ts'
 
 interface Role extends Manifest {

@@ -1,7 +1,7 @@
 /** The logs of an event: for each installation one file, with the lines of all its Pods in the order of time. */
 import { cpSync, existsSync, globSync, linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { dir } from '../cluster/cluster.ts'
+import { dir } from '../framework/kubernetes/cluster.ts'
 import { INSTALLATIONS } from './results.ts'
 
 const KEPT = join(dir, 'kept-logs')

@@ -1,5 +1,5 @@
 /** A client that opens connections to echo servers at a steady rate, and records those that fail. */
-import { request } from '../cluster/requests.ts'
+import { request } from '../framework/traffic/requests.ts'
 import { CONNECT_INTERVAL_MS } from './results.ts'
 
 /** The kernel of a node that hangs completes the handshake, so only an echo counts. */

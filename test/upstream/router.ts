@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inside, must } from '../../src/lab/index.ts'
-import { dir, plan, router } from '../cluster/cluster.ts'
-import { prepareRouter } from '../e2e/bgp-router.ts'
-import { Daemons } from '../interop/daemon.ts'
+import { Daemons } from '../framework/daemon.ts'
+import { dir, plan, router } from '../framework/kubernetes/cluster.ts'
+import { prepareRouter } from '../framework/routers/bgp-router.ts'
 import { INSTALLATIONS } from './results.ts'
 import { ASN, bgpPortOf } from './workload.ts'
 

@@ -1,6 +1,6 @@
 /** The configuration, Pods and Services of each installation. */
 import { hash } from 'node:crypto'
-import { plan } from '../cluster/cluster.ts'
+import { plan } from '../framework/kubernetes/cluster.ts'
 import { classOf, namespaceOf, portOf } from './installations.ts'
 import {
   HOLD_TIME_SECONDS,

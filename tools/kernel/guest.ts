@@ -8,7 +8,7 @@ import { closeSync, cpSync, globSync, mkdirSync, openSync, readdirSync, readFile
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { must } from '../../src/lab/command.ts'
-import { CONTAINER_PACKAGES, KERNEL, PATH } from '../../test/programs.ts'
+import { CONTAINER_PACKAGES, KERNEL, PATH } from '../../test/framework/programs.ts'
 
 const MAX_MINUTES = 40
 /** What init.sh needs to mount the root. Afterwards the kernel loads modules by itself. */

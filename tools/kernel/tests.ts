@@ -11,7 +11,7 @@ export const KERNEL_TESTS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** The programs that these tests start. They look for them beside their own bundle. */
-export const PROGRAMS = ['test/e2e/arp-node.ts', 'src/apps/speaker/responder-worker.ts']
+export const PROGRAMS = ['test/framework/lab/arp-node.ts', 'src/apps/speaker/responder-worker.ts']
 
 export interface Result {
   readonly passed: number

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
-import { PATH } from '../../test/programs.ts'
+import { PATH } from '../../test/framework/programs.ts'
 
 export type Fields = Record<string, unknown>
 

@@ -1,9 +1,9 @@
 /** Faults of BGP and BFD: in their objects, in the sessions, and on the router. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { configure } from '../../cluster/cluster.ts'
-import { until } from '../../cluster/until.ts'
-import { Bird } from '../../interop/bird.ts'
+import { configure } from '../../framework/kubernetes/cluster.ts'
+import { Bird } from '../../framework/routers/bird.ts'
+import { until } from '../../framework/until.ts'
 import { CONFIGURATION, NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { resource } from '../objects.ts'

@@ -1,6 +1,6 @@
 /** Mistakes in pools and in the advertisements of layer 2. */
 
-import { rolledOut } from '../../cluster/cluster.ts'
+import { rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { poolWithService, resource } from '../objects.ts'

@@ -1,7 +1,7 @@
 /** Pods of MetalLB that do not start or do not work. */
 
 import { selfSigned } from '../../../src/adapters/http/index.ts'
-import { kubectl, rolledOut } from '../../cluster/cluster.ts'
+import { kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
 import type { Fault } from '../fault.ts'
 import { document, service } from '../objects.ts'
 import { all } from '../scene.ts'

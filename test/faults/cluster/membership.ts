@@ -1,7 +1,7 @@
 /** Speakers that do not see each other. */
 
 import { once } from 'node:events'
-import { node, rolledOut } from '../../cluster/cluster.ts'
+import { node, rolledOut } from '../../framework/kubernetes/cluster.ts'
 import type { Fault } from '../fault.ts'
 import { document } from '../objects.ts'
 import { all } from '../scene.ts'

@@ -1,8 +1,8 @@
 /** Faults in the filters of a node and in kube-proxy. */
 
 import { join } from 'node:path'
-import { signalOn } from '../../cluster/cluster.ts'
-import { startAgain } from '../../cluster/setup/node.ts'
+import { signalOn } from '../../framework/kubernetes/cluster.ts'
+import { startAgain } from '../../framework/kubernetes/setup/node.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { service } from '../objects.ts'

@@ -1,6 +1,6 @@
 /** Pods of the Service that do not start or do not answer. */
 
-import { BUSYBOX_IMAGE } from '../../cluster/setup/components.ts'
+import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { document, service } from '../objects.ts'

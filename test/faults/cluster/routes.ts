@@ -1,6 +1,6 @@
 /** Faults on the path from node to node, and on the return path to the client. */
 
-import { node } from '../../cluster/cluster.ts'
+import { node } from '../../framework/kubernetes/cluster.ts'
 import { FAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { all } from '../scene.ts'

@@ -3,7 +3,7 @@
  * Run in the client's namespace: client.ts SETUP_AS_JSON
  */
 import { connect } from 'node:net'
-import { onlyChanges, type Recorder, type WatchedService } from '../history.ts'
+import { onlyChanges, type Recorder, type WatchedService } from '../../framework/guarantees/history.ts'
 import { NeighborProbe, type ProbeLink } from './neighbors.ts'
 import { watchOwnStalls } from './stalls.ts'
 

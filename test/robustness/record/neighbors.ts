@@ -5,7 +5,7 @@ import { type Address, formatAddress, type Mac, parseAddress } from '../../../sr
 import { decodeArp } from '../../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP } from '../../../src/protocols/ethernet/index.ts'
 import { readFrame } from '../../../src/protocols/ndp/index.ts'
-import { requestFrame } from '../../e2e/request-frame.ts'
+import { requestFrame } from '../../framework/traffic/request-frame.ts'
 
 export interface ProbeLink {
   readonly index: number

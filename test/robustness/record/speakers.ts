@@ -1,7 +1,7 @@
 /** Finds the speakers' processes by their nodes' network namespaces, and records their starts, ends and stalls. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import type { NodePlan } from '../../../src/lab/index.ts'
-import type { Recorder } from '../history.ts'
+import type { Recorder } from '../../framework/guarantees/history.ts'
 import { stallMeter } from './stalls.ts'
 
 const POLL_MS = 200

@@ -1,6 +1,6 @@
 /** Measures how long threads wait for a processor. Time in which they run or sleep is no stall. */
 import { readdirSync, readFileSync } from 'node:fs'
-import type { Recorder } from '../history.ts'
+import type { Recorder } from '../../framework/guarantees/history.ts'
 
 /** Less than the silence after which speakers miss a node. */
 const MIN_STALL_MS = 150

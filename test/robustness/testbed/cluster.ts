@@ -3,10 +3,10 @@
 import { cpSync, existsSync, globSync, linkSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { inside, must, type NodePlan } from '../../../src/lab/index.ts'
-import { dir, kube, kubectl, plan, rolledOut, signalOn } from '../../cluster/cluster.ts'
-import { API_SERVICE } from '../../cluster/setup/components.ts'
-import { startAgain } from '../../cluster/setup/node.ts'
-import { controllerFlags, type Options, speakerFlags } from '../scenario.ts'
+import { controllerFlags, type Options, speakerFlags } from '../../framework/faults/scenario.ts'
+import { dir, kube, kubectl, plan, rolledOut, signalOn } from '../../framework/kubernetes/cluster.ts'
+import { API_SERVICE } from '../../framework/kubernetes/setup/components.ts'
+import { startAgain } from '../../framework/kubernetes/setup/node.ts'
 import type { Testbed } from './testbed.ts'
 
 const API_NODE = plan.nodes[0]!.name

@@ -1,6 +1,6 @@
 /** Plays kubelet and the DaemonSet controller for a lab's speakers: restarts, and rollouts that respect readiness. */
 import type { Lab } from '../../../src/lab/index.ts'
-import type { Recorder } from '../history.ts'
+import type { Recorder } from '../../framework/guarantees/history.ts'
 
 const SYNC_MS = 500
 

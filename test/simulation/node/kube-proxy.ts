@@ -1,6 +1,6 @@
 /** kube-proxy on one node, and its rules in the kernel, which outlast it. */
 import type { Clock, Stream, StreamEvents, StreamTarget } from '../../../src/ports/index.ts'
-import { ENDS_PROGRAMS, POWER_OFF } from '../../robustness/faults.ts'
+import { ENDS_PROGRAMS, POWER_OFF } from '../../framework/faults/kinds.ts'
 import type { World } from '../world.ts'
 
 const GO_ZERO_TIME = '0001-01-01T00:00:00Z'

@@ -1,0 +1,76 @@
+/** How long an address may be out of service. That depends on its protocol, and on what has failed. */
+import { ENDS_PROGRAMS, type Fault, type FaultKind, HARMLESS } from '../faults/kinds.ts'
+import { boundMs } from './bounds.ts'
+import { hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
+import { detectionMs, type Run, type Subject } from './judge.ts'
+import type { Moment } from './moments.ts'
+
+/** The bounds for a single fault in layer 2. */
+const SINGLE: Partial<Record<FaultKind, string>> = {
+  'link-down': 'served-crash',
+  reboot: 'served-crash',
+  'speaker-killed': 'served-crash',
+  'speaker-frozen': 'served-crash',
+  partition: 'served-partition',
+  rollout: 'served-planned',
+  'node-drained': 'served-planned',
+  'node-excluded': 'served-planned',
+  'node-hangs': 'served-hang',
+  'node-reset': 'served-hang',
+  'node-shutdown': 'served-hang',
+}
+
+/** A real client needs time to give a connection up, and to repeat ARP. */
+const REAL_CLIENT_MS = 2000
+/** Memberlist alone finds this many dead nodes within the bound of `served`. */
+const LOSSES_WITHIN_BOUND = 3
+
+export function servedBoundMs(run: Run, subject: Subject, first: Moment, last: Moment): number {
+  if (subject.service.protocol === 'bgp') return boundMs('served')
+  const mayMissRecord = run.options.noFailBack && run.options.nodes.some(node => mayMissChanges(node, first))
+  return layer2BoundMs(run, subject, first, last) + (mayMissRecord ? boundMs('missed-record') : 0)
+}
+
+function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
+  const { options, simulated } = run
+  if (waitsForCache(run, address, first, last)) return boundMs('neighbor-cache')
+  const recent = momentsAround(run, first.clockMs, last)
+  const faults = faultsIn(recent)
+  const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
+  const healthy = options.nodes.filter(node => isHealthy(node, first))
+  const hasWitness = hasHeartbeats(run) && healthy.length >= 2
+  const furtherLosses = Math.max(0, ...healthy.map(node => unconfirmedLosses(node, first, run) - LOSSES_WITHIN_BOUND))
+  // The real kube-proxy sends a random share of the connections to the Pods of a dead node.
+  const isMeasurable = simulated !== undefined || service.policy === 'Local'
+  if (single === undefined || !hasWitness || !isMeasurable)
+    return boundMs('served') + detectionMs(run) + furtherLosses * boundMs('unconfirmed')
+  const singleMs = boundMs(single) + detectionMs(run)
+  // A node that boots before it is given up keeps its clients, which wait for kube-proxy.
+  const bootsEarly = recent.some(
+    ({ event, clockMs }) =>
+      event?.kind === 'repair' && ENDS_PROGRAMS.includes(event.fault.kind) && clockMs < first.clockMs + singleMs,
+  )
+  return bootsEarly ? boundMs('served') + detectionMs(run) : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
+}
+
+/** The client's entry went wrong when its connections began to fail. Other nodes may have become able since. */
+function waitsForCache(run: Run, address: string, first: Moment, last: Moment): boolean {
+  const served = run.moments.findLastIndex(({ clockMs, connects }) => clockMs < first.clockMs && connects[address])
+  const failedMs = Math.max(run.moments[served + 1]!.clockMs, first.clockMs - boundMs('neighbor-cache'))
+  const recent = momentsAround(run, failedMs, last)
+  const faults = faultsIn(recent)
+  const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
+  const hidesSecondOwner =
+    faults.some(({ towards }) => towards !== undefined) &&
+    recent.some(one => (one.announcers[address]?.length ?? 0) > 1)
+  return (hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && Boolean(last.announcers[address]?.length)
+}
+
+/** Those of an outage, and of the time before it in which its cause may lie. */
+function momentsAround({ moments }: Run, fromMs: number, last: Moment): Moment[] {
+  return moments.filter(({ clockMs }) => clockMs > fromMs - boundMs('served') && clockMs <= last.clockMs)
+}
+
+function faultsIn(moments: readonly Moment[]): Fault[] {
+  return [...new Set(moments.flatMap(({ faults }) => faults.all))].filter(({ kind }) => !HARMLESS.includes(kind))
+}

@@ -1,0 +1,169 @@
+/** The cluster of this test process, which run.ts starts on its client. */
+import { readFileSync } from 'node:fs'
+import { Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
+import { systemClock } from '../../../src/adapters/system/clock.ts'
+import { systemRandom } from '../../../src/adapters/system/random.ts'
+import { type PodResource, pods, services } from '../../../src/api/index.ts'
+import { Host, labDirectory, must, type Output, ownerOf, run } from '../../../src/lab/index.ts'
+import { until } from '../until.ts'
+import { BUSYBOX_IMAGE } from './setup/components.ts'
+import { planOf } from './setup/start.ts'
+
+if (process.env.TEST_CLUSTER === undefined) throw new Error('this test needs a cluster: npm run test:cluster -- NAME')
+
+export const NAMESPACE = 'metallb-system'
+const SLOW_MS = 400_000
+
+export const plan = planOf(JSON.parse(process.env.TEST_CLUSTER))
+/** A folder for files, which is removed with the cluster. */
+export const dir = labDirectory(plan.name)
+export const client = new Host(plan.client)
+export const router = new Host(plan.router)
+export const node = (name: string) => new Host(plan.nodes.find(candidate => candidate.name === name)!)
+
+const access = await loadAccess({ kubeconfig: process.env.KUBECONFIG! })
+export const kube = new KubeClient(new Connection({ access, clock: systemClock, userAgent: 'tests' }), systemRandom)
+
+/** Runs a script that must succeed, and returns its output. */
+export async function shell(script: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
+  return (await must(['bash', '-e', '-o', 'pipefail', '-c', script], { env, timeoutMs: SLOW_MS })).trim()
+}
+
+/** In MetalLB's namespace, unless the arguments name another. */
+export async function kubectl(...args: string[]): Promise<string> {
+  return (await must(['kubectl', `--namespace=${NAMESPACE}`, ...args], { timeoutMs: SLOW_MS })).trim()
+}
+
+export function apply(yaml: string): Promise<string> {
+  return must(['kubectl', 'apply', '-f', '-'], { input: `---\n${yaml}` })
+}
+
+/** Applies objects as soon as their webhook answers, which is a moment after its Pod is ready. */
+export async function configure(yaml: string): Promise<void> {
+  const unlessEarly = (error: Error) => {
+    if (!/failed calling webhook/.test(error.message)) throw error
+  }
+  await until(() => apply(yaml).catch(unlessEarly), 'the webhook to answer')
+}
+
+export function metallbctl(...args: string[]): Promise<Output> {
+  return run([process.execPath, 'bin/metallbctl.js', ...args])
+}
+
+/**
+ * A web server on each node that the selector matches. Without its CPU request it would hardly run while other Pods
+ * start on a busy machine, and its queue of nine connections would overflow.
+ */
+export function webServers(app: string, nodeSelector: object = {}): string {
+  return `
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: ${app} }
+spec:
+  selector: { matchLabels: { app: ${app} } }
+  template:
+    metadata: { labels: { app: ${app} } }
+    spec:
+      nodeSelector: ${JSON.stringify(nodeSelector)}
+      terminationGracePeriodSeconds: 0
+      containers:
+        - name: web
+          image: ${BUSYBOX_IMAGE}
+          command: [httpd, -f, -p, '8080', -h, /www]
+          resources: { requests: { cpu: 400m } }
+          env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]
+---`
+}
+
+/** The page at this address; undefined without an answer. */
+export async function get(ip: string, from = client): Promise<string | undefined> {
+  const url = `http://${ip.includes(':') ? `[${ip}]` : ip}`
+  const { stdout } = await from.exec(['curl', '-sgf', '--connect-timeout', '1.5', '--max-time', '10', url])
+  // The web server shows addresses in brackets, and IPv4 addresses mapped to IPv6.
+  return stdout.replace(/\[(?:::ffff:)?(.*)\]/, '$1').trim() || undefined
+}
+
+export function reach(ip: string, from = client): Promise<string> {
+  return until(() => get(ip, from), `an answer of ${ip} at ${from.name}`)
+}
+
+/** Waits until the Service has its addresses. */
+export function addressesOf(name: string): Promise<string[]> {
+  return until(async () => {
+    const { status } = await kube.get(services, { namespace: 'default', name })
+    return status?.loadBalancer?.ingress?.map(({ ip }) => ip!)
+  }, `an address for the Service ${name}`)
+}
+
+/** The node that answers ARP or NDP for the address. The router asks, so that the client's table stays as it is. */
+export function owner(address: string): Promise<string | undefined> {
+  return ownerOf(address, router, plan.nodes)
+}
+
+export function setServiceType(name: string, type: 'ClusterIP' | 'LoadBalancer'): Promise<unknown> {
+  return kube.patch(services, { namespace: 'default', name }, { type: 'merge', body: { spec: { type } } })
+}
+
+/** The Pods of `controller`, `speaker` or another component of the manifests. */
+export function podsOf(component: string): Promise<PodResource[]> {
+  return kube.list(pods, { namespace: NAMESPACE, labelSelector: `component=${component}` })
+}
+
+export async function podOn(nodeName: string, component: string): Promise<string> {
+  return (await podsOf(component)).find(({ spec }) => spec?.nodeName === nodeName)!.metadata.name
+}
+
+/** Waits until every workload of MetalLB has only Pods of its present template, and all of them are ready. */
+export async function rolledOut(): Promise<void> {
+  for (const name of (await kubectl('get', 'deployments,daemonsets', '--output=name')).split('\n'))
+    await kubectl('rollout', 'status', '--timeout=5m', name).catch(async error => {
+      throw new Error(`${error.message}\n${await kubectl('get', 'pods,events')}`)
+    })
+  await oldPodsEnded()
+}
+
+/** A controller that is terminating still answers the webhooks for some seconds. */
+export async function oldPodsEnded(): Promise<void> {
+  const isEnding = ({ metadata }: PodResource) => metadata.deletionTimestamp !== undefined
+  await until(async () => !(await kube.list(pods, { namespace: NAMESPACE })).some(isEnding), 'the old Pods to end')
+}
+
+/** Changes the node's port on the switch: `down`, `up`, or `nomaster` to stop forwarding while the carrier stays. */
+export async function setPort(nodeName: string, ...settings: string[]): Promise<void> {
+  await must(['ip', '-n', plan.switch, 'link', 'set', nodeName, ...settings])
+}
+
+/** Sends a signal to the processes in the node's network whose command line matches. */
+export async function signalOn(nodeName: string, commandLine: RegExp, signal: NodeJS.Signals): Promise<void> {
+  const pids = (await must(['ip', 'netns', 'pids', node(nodeName).netns])).match(/\d+/g) ?? []
+  const matching = pids.filter(pid => commandLine.test(commandLineOf(pid)))
+  if (matching.length === 0) throw new Error(`no process on ${nodeName} matches ${commandLine}`)
+  for (const pid of matching) process.kill(Number(pid), signal)
+}
+
+export function commandLineOf(pid: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
+  } catch {
+    return '' // the process has ended
+  }
+}
+
+const GLOBAL_KINDS = 'validatingwebhookconfigurations,namespaces,crds,clusterroles,clusterrolebindings,priorityclasses'
+
+/** MetalLB's objects outside namespaces, and its namespace. */
+export async function globalObjects(): Promise<string[]> {
+  const names = await kubectl('get', GLOBAL_KINDS, '-o', 'name')
+  return names.split('\n').filter(name => /metallb|frr|return-path/.test(name))
+}
+
+/** Removes what an earlier scenario has left. */
+export async function emptyCluster(): Promise<void> {
+  await kubectl('delete', 'daemonsets,services', '--namespace=default', '--field-selector=metadata.name!=kubernetes')
+  const left = await globalObjects()
+  if (left.length === 0) return
+  // Kubernetes would look at the namespace again only after half of the longest grace period.
+  await kubectl('delete', 'deployments,daemonsets,replicasets', '--all', '--wait=false')
+  await kubectl('delete', 'pods', '--all', '--grace-period=1')
+  await kubectl('delete', '--ignore-not-found', ...left)
+}

@@ -1,0 +1,125 @@
+/** Installations and configurations that several scenarios start from. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { SERVICE_RANGE } from '../../../src/lab/index.ts'
+import { writeAllInOne } from '../../../tools/manifests/release.ts'
+import { VERSION } from '../../../tools/manifests/version.ts'
+import { frrConfig, prepareRouter } from '../routers/bgp-router.ts'
+import { Frr } from '../routers/frr.ts'
+import { until } from '../until.ts'
+import { dir, emptyCluster, kubectl, NAMESPACE, plan, podOn, rolledOut, router, shell } from './cluster.ts'
+import { folderOf, type Release } from './setup/releases.ts'
+
+export const LAYER_2 = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { addresses: [${SERVICE_RANGE}] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { ipAddressPools: [lan] }
+---`
+
+/** The resource that makes the operator install MetalLB. */
+export function metallbResource(spec: object = {}, name = 'metallb'): string {
+  const metadata = { name, namespace: NAMESPACE }
+  return JSON.stringify({ apiVersion: 'metallb.io/v1beta1', kind: 'MetalLB', metadata, spec })
+}
+
+/** Waits until the MetalLB resource is available. The error shows how far the operator has come. */
+export async function installedByOperator(): Promise<void> {
+  await kubectl('wait', '--for=condition=Available', '--timeout=5m', 'metallb/metallb').catch(async error => {
+    const log = await kubectl('logs', '--tail=30', 'deployment/operator').catch(String)
+    throw new Error(`${error.message}\n${await kubectl('get', 'pods,events')}\n${log}`)
+  })
+}
+
+/** Installs a file of deploy/all-in-one on the empty cluster. */
+export async function install(flavour: string): Promise<void> {
+  await emptyCluster()
+  await kubectl('apply', '-f', `deploy/all-in-one/metallb-${flavour}.yaml`)
+  await rolledOut()
+}
+
+/** Returns the folder of a kustomization that has deploy/native and these components of deploy/. */
+export function writeKustomization(...names: string[]): string {
+  const folder = join(dir, names.join('+'))
+  const deploy = relative(folder, 'deploy')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(
+    join(folder, 'kustomization.yaml'),
+    `{ resources: [${deploy}/native], components: [${names.map(name => `${deploy}/${name}`)}] }`,
+  )
+  return folder
+}
+
+export async function applyComponent(...names: string[]): Promise<void> {
+  await kubectl('apply', '-k', writeKustomization(...names))
+  await rolledOut()
+}
+
+/** Applies the manifests of an earlier release, with its images. */
+export async function applyRelease(release: Release): Promise<void> {
+  const retag = `s#(image: metallb-ts/[a-z]+):.*#\\1:${release.commit}#`
+  await shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed -E '${retag}' | kubectl apply -f -`)
+}
+
+/** The shell examples in a section of a page. */
+export function commandsOf(page: string, title: string): string[] {
+  const section = readFileSync(page, 'utf8').split(`\n## ${title}\n`)[1]?.split('\n## ')[0] ?? ''
+  return [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
+}
+
+/** Runs the README's commands. The images are on the nodes already, so of a release only the manifests are made. */
+export async function installAsReadmeSays(): Promise<void> {
+  await emptyCluster()
+  const [commands = ''] = commandsOf('README.md', 'Use it on a cluster')
+  const [, registry = ''] = commands.match(/--registry (\S+)/) ?? []
+  writeAllInOne(join(dir, 'build/release'), { registry, version: VERSION })
+  await shell(`cd ${dir}; npm() { :; }\n${commands}`)
+  await rolledOut()
+}
+
+/** Starts FRR on the router, with a session to each node as in the BGP guide. */
+export async function startRouter(moreConfig = ''): Promise<Frr> {
+  await prepareRouter({ router })
+  const frr = new Frr({ netns: router.netns, config: frrConfig({ plan }) + moreConfig, forwards: true })
+  await frr.start()
+  return frr
+}
+
+/** Waits until the router has exactly these IPv4 routes. */
+export async function hasRoutes(frr: Frr, ...prefixes: string[]): Promise<void> {
+  const wanted = prefixes.toSorted().join()
+  await until(async () => (await frr.prefixes('ipv4')).sort().join() === wanted, `the router to have [${wanted}]`)
+}
+
+async function replaceSpeaker(node: string): Promise<void> {
+  await kubectl('delete', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
+  await kubectl('wait', '--for=create', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
+}
+
+/** Deletes the speaker's Pod, and waits until the next one is ready. */
+export async function restartSpeaker(node: string): Promise<void> {
+  await replaceSpeaker(node)
+  await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'pod', '--selector=component=speaker')
+}
+
+/** Deletes the speaker's Pod, and waits until the next one fails its readiness probe for this cause. */
+export async function restartSpeakerUnready(node: string, cause: RegExp): Promise<void> {
+  await replaceSpeaker(node)
+  const pod = await podOn(node, 'speaker')
+  await until(async () => {
+    const log = await kubectl('logs', pod, '--container=speaker').catch(() => '') // the container may not run yet
+    return log.split('\n').some(line => line.includes('"not ready"') && cause.test(line))
+  }, `a speaker that is unready because of ${cause}`)
+}
+
+/** The Secret of this BGPPeer does not exist. */
+export const INVALID_PEER = `
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: invalid, namespace: ${NAMESPACE} }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: ${plan.client.address}, passwordSecret: { name: absent } }`

@@ -1,0 +1,71 @@
+/** Earlier releases of ours, built from this repository's history once and kept in build/releases. */
+import { spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { must } from '../../../../src/lab/index.ts'
+import { VERSION } from '../../../../tools/manifests/version.ts'
+
+export interface Release {
+  readonly commit: string
+  /** The tag of its images in its own chart. Releases before 0.1.0 have only their commit. */
+  readonly version?: string
+  /** Where its build puts the daemons. */
+  readonly bundle: string
+}
+
+/** The newest last. */
+export const RELEASES: readonly Release[] = [
+  { commit: 'afd9adb', bundle: 'dist/metallb.js' },
+  { commit: '910fd07', bundle: 'dist/daemons/metallb.js' },
+  { commit: 'cf5a8bad', version: '0.1.0', bundle: 'dist/daemons/metallb.js' },
+  { commit: '6a136a20', version: '0.2.0', bundle: 'dist/daemons/metallb.js' },
+]
+
+/** The newest one whose images have another tag than those of this checkout. */
+export const LAST_RELEASE: Release = RELEASES.findLast(({ version }) => version !== VERSION)!
+
+/** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
+export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
+export const NEWEST_UPSTREAM: string = UPSTREAM_VERSIONS.at(-1)!
+
+/** What a build needs; a configuration of the linter, for one, would count for this checkout as well. */
+const SOURCES = ['deploy', 'src', 'tools', 'package.json', 'package-lock.json']
+/** What the daemons need to run. */
+const PRODUCTS = ['dist', 'package.json', 'node_modules/koffi', 'node_modules/@koromix']
+const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline']
+const INSTALL_MS = 400_000
+
+export function releaseAt(commit: string): Release {
+  return RELEASES.find(release => release.commit === commit)!
+}
+
+function isInClone({ commit }: Release): boolean {
+  return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`]).status === 0
+}
+
+/** The options of a test that runs this release. */
+export function needs(release: Release): { skip: string | false } {
+  return { skip: !isInClone(release) && `this clone lacks the commit ${release.commit}: git fetch --unshallow` }
+}
+
+/** The folder with its sources. It does not exist if the clone lacks the commit. */
+export function folderOf({ commit }: Release): string {
+  return resolve('build/releases', commit)
+}
+
+/** Returns the folder with the files for its images; undefined where the clone has no such commit. */
+export async function buildRelease(release: Release): Promise<string | undefined> {
+  const { commit } = release
+  if (!isInClone(release)) return undefined
+  const folder = folderOf(release)
+  if (existsSync(join(folder, 'image'))) return join(folder, 'image')
+  const unfinished = `${folder}.unfinished`
+  for (const old of [folder, unfinished]) rmSync(old, { recursive: true, force: true })
+  mkdirSync(unfinished, { recursive: true })
+  await must(['sh', '-c', 'git archive "$0" -- $2 | tar -x -C "$1"', commit, unfinished, SOURCES.join(' ')])
+  await must([...INSTALL, '--prefix', unfinished], { timeoutMs: INSTALL_MS })
+  await must(['env', `--chdir=${unfinished}`, process.execPath, 'tools/build.ts'])
+  for (const path of PRODUCTS) cpSync(join(unfinished, path), join(unfinished, 'image', path), { recursive: true })
+  renameSync(unfinished, folder)
+  return join(folder, 'image')
+}

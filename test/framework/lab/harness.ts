@@ -1,0 +1,109 @@
+/** Helpers for tests in a lab: skip conditions, manifests, and clients that send requests to Services. */
+import {
+  DEMO_MANIFEST,
+  type Host,
+  type Lab,
+  nodeCommand,
+  Probe,
+  SERVICE_RANGE6,
+  waitFor,
+} from '../../../src/lab/index.ts'
+import { whyNoRoot, whyNotInstalled } from '../skip.ts'
+
+const TOOLS = ['ip', 'nft', 'nsenter', 'setpriv', 'unshare', 'arping', 'tcpdump', 'kubectl', 'curl']
+
+/** The reason to skip tests that need a lab, or undefined. */
+export function whyNoLab(): string | undefined {
+  return whyNoRoot() ?? whyNotInstalled(...TOOLS)
+}
+
+/** A pool that is announced by layer 2. */
+export function layer2Yaml(name: string, range: string): string {
+  return `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: ${name}, namespace: metallb-system }
+spec: { addresses: ["${range}"] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: ${name}, namespace: metallb-system }
+spec: { ipAddressPools: [${name}] }
+---`
+}
+
+export const POOL_SIX = layer2Yaml('six', SERVICE_RANGE6)
+
+/** A Pod with a web server and the label `app`. */
+export function podYaml(name: string, app: string, node?: string): string {
+  return `
+apiVersion: v1
+kind: Pod
+metadata: { name: ${name}, labels: { app: ${app} } }
+spec: { ${node ? `nodeName: ${node}, ` : ''}containers: [{ name: web, image: lab/web,
+  ports: [{ containerPort: 8080 }] }] }
+---`
+}
+
+export function serviceYaml(name: string, app: string, spec = ''): string {
+  return `
+apiVersion: v1
+kind: Service
+metadata: { name: ${name} }
+spec: { type: LoadBalancer, selector: { app: ${app} }, ports: [{ port: 80, targetPort: 8080 }]${spec && `, ${spec}`} }
+---`
+}
+
+/** Applies the manifest of the demo. Returns the address of its Service and the node that announces it. */
+export async function serveDemo(lab: Lab): Promise<{ address: string; owner: string }> {
+  await lab.apply(DEMO_MANIFEST)
+  const address = await addressOf(lab)
+  return { address, owner: await waitFor(() => lab.owner(address), 'an owner') }
+}
+
+/** Waits until the demo's Service has an address. */
+export function addressOf(lab: Lab): Promise<string> {
+  const path = 'jsonpath={.status.loadBalancer.ingress[0].ip}'
+  const read = async () => (await lab.kubectl(['get', 'service', 'web', '-o', path])).stdout.trim() || undefined
+  return waitFor(read, 'an address')
+}
+
+/** The response of a back end. */
+interface Answer {
+  readonly pod: string
+  readonly node: string
+  readonly client: string
+}
+
+function parseAnswer(body: string): Answer {
+  return Object.fromEntries(body.split(' ').map(pair => pair.split('='))) as Answer
+}
+
+/** Sends requests over new connections until there are `count` responses. */
+export async function answers(host: Host, url: string, count: number): Promise<Answer[]> {
+  const probe = new Probe(host, url, 5, 1000)
+  try {
+    await waitFor(() => probe.responsesSince(0).length >= count, `${count} responses from ${url} at ${host.name}`)
+    return probe.responsesSince(0).map(({ body }) => parseAnswer(body))
+  } finally {
+    await probe.stop()
+  }
+}
+
+/** True if a request succeeds. Failed requests are repeated for `retryMs`. */
+export async function isAnswered(host: Host, url: string, retryMs = 0): Promise<boolean> {
+  const { code } = await host.exec(nodeCommand('fetch', [url, String(retryMs)]))
+  return code === 0
+}
+
+/** The MAC addresses that reply to one ARP request within 0.3 s. */
+export async function arp(host: Host, address: string): Promise<string[]> {
+  const { stdout } = await host.exec(['arping', '-c', '1', '-w', '0.3', '-i', 'eth0', address])
+  return [...stdout.matchAll(/from ([0-9a-f:]{17})/g)].map(([, mac]) => mac!)
+}
+
+export async function podsReady(lab: Lab, names: readonly string[]): Promise<void> {
+  const args = ['wait', '--for=condition=Ready', '--timeout=100s', ...names.map(name => `pod/${name}`)]
+  const { code, stderr } = await lab.kubectl(args)
+  if (code !== 0) throw new Error(`pods did not get ready: ${stderr}`)
+}

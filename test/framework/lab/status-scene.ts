@@ -1,0 +1,61 @@
+/** A lab with layer 2 and BGP, and a few Services that work: for tests of `status` and `get`, and the README. */
+import { writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { type Lab, must, startLab } from '../../../src/lab/index.ts'
+import { BIRD } from '../routers/bird.ts'
+import { podYaml, serviceYaml } from './harness.ts'
+
+const CONFIGURATION = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: metallb-system }
+spec: { addresses: [192.168.10.200-192.168.10.207] }
+---
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: public, namespace: metallb-system }
+spec: { addresses: [203.0.113.16/28], autoAssign: false }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: metallb-system }
+spec: { ipAddressPools: [lan] }
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: public, namespace: metallb-system }
+spec: { ipAddressPools: [public] }
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: tor, namespace: metallb-system }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1 }
+`
+
+const BIRD_CONFIGURATION = `router id 192.168.10.1;
+protocol device {}
+protocol kernel { merge paths on; ipv4 { export all; }; }
+protocol bgp nodes { local as 64513; neighbor range 192.168.10.0/24 as 64512; ipv4 { import all; export none; }; }
+`
+
+const ADDRESSES = { web: '192.168.10.200', api: '192.168.10.201', dns: '192.168.10.202', shop: '203.0.113.16' }
+
+export const METALLBCTL = [process.execPath, resolve('bin/metallbctl.js')]
+
+/** Resolves when `metallbctl status` finds no problem. */
+export async function startScene(name: string): Promise<Lab> {
+  const lab = await startLab({ name, notReadyAfterMs: 1000 })
+  try {
+    const file = join(lab.dir, 'bird.conf')
+    writeFileSync(file, BIRD_CONFIGURATION)
+    await lab.router.exec([BIRD, '-c', file, '-s', join(lab.dir, 'bird.ctl')])
+    await lab.apply(CONFIGURATION)
+    const services = Object.entries(ADDRESSES).map(([one, ip]) => serviceYaml(one, 'web', `loadBalancerIP: ${ip}`))
+    await lab.apply([podYaml('web', 'web'), ...services].join('\n'))
+    await must([...METALLBCTL, 'status', '--wait', '--timeout', '2m', '--kubeconfig', lab.kubeconfig])
+    return lab
+  } catch (error) {
+    await lab.close()
+    throw error
+  }
+}

@@ -1,0 +1,45 @@
+/** Debian's docker-registry on the loopback address, without TLS. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { waitFor } from '../../src/lab/index.ts'
+import { DOCKER_REGISTRY } from './programs.ts'
+
+export interface TestRegistry {
+  /** With the port. */
+  readonly host: string
+  stop(): Promise<void>
+}
+
+/** Keeps its contents in `dir`, which several may share. Port 0 is a free one. `prefix` enters a network namespace. */
+export async function startRegistry(dir: string, port = 0, prefix: readonly string[] = []): Promise<TestRegistry> {
+  const config = {
+    version: '0.1',
+    log: { accesslog: { disabled: true } },
+    storage: { filesystem: { rootdirectory: join(dir, 'storage') } },
+    http: { addr: `127.0.0.1:${port}` },
+  }
+  const file = join(dir, 'config.json')
+  mkdirSync(dir, { recursive: true })
+  writeFileSync(file, JSON.stringify(config))
+  const [program = '', ...args] = [...prefix, 'setpriv', '--pdeathsig', 'KILL', DOCKER_REGISTRY, 'serve', file]
+  const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'] })
+  const ended = once(child, 'close')
+  let log = ''
+  child.stderr.on('data', chunk => {
+    log += chunk
+  })
+  const listening = () => {
+    if (child.exitCode !== null) throw new Error(`the registry has ended: ${log}`)
+    return log.match(/listening on (127\.0\.0\.1:\d+)/)?.[1]
+  }
+  const host = await waitFor(listening, 'the registry to listen', 60_000)
+  return {
+    host,
+    async stop() {
+      child.kill()
+      await ended
+    },
+  }
+}

@@ -1,0 +1,80 @@
+/** Configurations of FRR and BIRD for the lab's router, with BGP and BFD to each node as in docs/guide/bgp.md. */
+import { readFileSync } from 'node:fs'
+import { type Lab, must } from '../../../src/lab/index.ts'
+import { podsReady, podYaml, serviceYaml } from '../lab/harness.ts'
+import { whyNotInstalled } from '../skip.ts'
+import { BGPD } from './frr.ts'
+
+/** The first YAML example of the guide, with this BFD interval. */
+export function bgpGuide(bfdMs: number): string {
+  const example = readFileSync('docs/guide/bgp.md', 'utf8').match(/```yaml\n([\s\S]*?)```/)?.[1] ?? ''
+  return `${example.replaceAll(/Interval: 50\b/g, `Interval: ${bfdMs}`)}---`
+}
+
+/** A long interval, so that a busy machine does not end BFD sessions. */
+export const BFD_MS = 700
+export const BGP_GUIDE = bgpGuide(BFD_MS)
+
+/** The reason to skip tests with FRR, or undefined. */
+export function whyNoFrr(): string | undefined {
+  return whyNotInstalled(BGPD)
+}
+
+/** Makes the router choose paths by flow and send no ICMP redirects. */
+export async function prepareRouter({ router }: Pick<Lab, 'router'>): Promise<void> {
+  const noRedirects = ['net.ipv4.conf.all.send_redirects=0', 'net.ipv4.conf.eth0.send_redirects=0']
+  await router.exec(['sysctl', '-qw', 'net.ipv4.fib_multipath_hash_policy=1', ...noRedirects])
+}
+
+/** The link-local IPv6 address of an interface. */
+export async function linkLocalOn({ netns }: { readonly netns: string }, name: string): Promise<string> {
+  return (await must(['ip', '-n', netns, '-6', 'address', 'show', name, 'scope', 'link'])).match(/fe80:[^/]+/)![0]
+}
+
+export function frrConfig(lab: Pick<Lab, 'plan'>): string {
+  const neighbors = lab.plan.nodes.map(
+    ({ address }) => ` neighbor ${address} remote-as 64512
+ neighbor ${address} passive
+ neighbor ${address} password secret
+ neighbor ${address} bfd
+ neighbor ${address} bfd profile fast`,
+  )
+  return `router bgp 64513
+ bgp router-id 192.168.10.1
+ no bgp ebgp-requires-policy
+ bgp bestpath as-path multipath-relax
+${neighbors.join('\n')}
+ address-family ipv4 unicast
+  maximum-paths 16
+ exit-address-family
+`
+}
+
+export function birdConfig(lab: Lab): string {
+  const neighbors = lab.plan.nodes.map(
+    ({ name, address }) => `protocol bgp ${name} {
+  local 192.168.10.1 as 64513;
+  neighbor ${address} as 64512;
+  passive on;
+  password "secret";
+  bfd on;
+  error wait time 1, 2;
+  ipv4 { import all; export none; };
+}`,
+  )
+  return `router id 192.168.10.1;
+protocol device {}
+protocol bfd {
+  interface "eth0" { min rx interval 50 ms; min tx interval 50 ms; multiplier 3; };
+}
+protocol kernel { merge paths on; ipv4 { export all; }; }
+${neighbors.join('\n')}
+`
+}
+
+/** Applies the configuration and a Service `web` with one Pod per node, and waits until the Pods are ready. */
+export async function serveWeb(lab: Lab, configuration: string, names: readonly string[]): Promise<void> {
+  const pods = names.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
+  await lab.apply(configuration + pods + serviceYaml('web', 'web'))
+  await podsReady(lab, names)
+}
