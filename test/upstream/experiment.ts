@@ -5,10 +5,10 @@ import { apply, client, kube, kubectl } from '../framework/kubernetes/cluster.ts
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
 import { OpenConnections } from '../framework/traffic/connections/index.ts'
+import { NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
 import { install, namespaceOf } from './installations.ts'
-import { NewConnections } from './new-connections.ts'
 import {
   type Installation,
   type Measurement,

@@ -1,4 +1,5 @@
 /** What is measured, and when ours counts as worse than upstream. */
+import { CONNECT_INTERVAL_MS } from '../framework/traffic/new-connections.ts'
 
 /** `default` is ours as shipped, and `ha` is ours with deploy/high-availability. */
 export const INSTALLATIONS = ['upstream', 'default', 'ha'] as const
@@ -17,7 +18,6 @@ export const SERVICES: readonly Service[] = PROTOCOLS.flatMap(protocol =>
   POLICIES.flatMap(policy => INSTALLATIONS.map(installation => ({ installation, protocol, policy }))),
 )
 
-export const CONNECT_INTERVAL_MS = 100
 /** For each Service. With so many, it is all but certain that each of three nodes has one. */
 export const OPEN_CONNECTIONS = 16
 export const HOLD_TIME_SECONDS = 9

@@ -2,8 +2,9 @@
  * The client: sends ARP and NDP requests, opens new connections, and prints what it sees as events.
  * Run in the client's namespace: client.ts SETUP_AS_JSON
  */
-import { connect } from 'node:net'
+
 import { onlyChanges, type Recorder, type WatchedService } from '../../framework/guarantees/history.ts'
+import { request } from '../../framework/traffic/new-connections.ts'
 import { NeighborProbe, type ProbeLink } from './neighbors.ts'
 import { watchOwnStalls } from './stalls.ts'
 
@@ -16,8 +17,6 @@ export interface ClientSetup {
 const TICK_MS = 50
 const ROUND_MS = 200
 const CONNECT_EVERY_MS = 400
-/** Less than the time after which TCP repeats a SYN. */
-const CONNECT_TIMEOUT_MS = 900
 
 const { link, services, nodeByMac }: ClientSetup = JSON.parse(process.argv[2]!)
 const record: Recorder = observation => console.log(JSON.stringify({ at: Date.now(), ...observation }))
@@ -44,16 +43,9 @@ function watchNeighbors(addresses: readonly string[]): void {
   }, TICK_MS)
 }
 
-function connectOnce(address: string): void {
-  const socket = connect({ host: address, port: 80, timeout: CONNECT_TIMEOUT_MS })
-  const finish = (succeeds: boolean) => {
-    recordChange(`connects ${address}`, { kind: 'connects', address, succeeds })
-    if (succeeds) socket.resetAndDestroy()
-    else socket.destroy()
-  }
-  socket.on('connect', () => finish(true))
-  socket.on('error', () => finish(false))
-  socket.on('timeout', () => finish(false))
+async function connectOnce(address: string): Promise<void> {
+  const succeeds = (await request(address)) === 'answered'
+  recordChange(`connects ${address}`, { kind: 'connects', address, succeeds })
 }
 
 watchOwnStalls(record)

@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { type Host, waitFor } from '../../../../src/lab/index.ts'
-import type { ConnectionState } from './client.ts'
+import type { ConnectionState } from './hold.ts'
 
 const CLIENT = fileURLToPath(new URL('client.ts', import.meta.url))
 const HUNG_AFTER_MS = 15_000
