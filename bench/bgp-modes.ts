@@ -81,7 +81,7 @@ async function campaign(
   const ends: (() => Promise<void> | void)[] = [() => lab.close()]
   try {
     await prepareRouter(lab)
-    const bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab).replaceAll(/^ *bfd on;\n/gm, '') })
+    const bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab, { bfd: false }) })
     await bird.start()
     ends.unshift(() => bird.stop())
     ends.unshift(await start(lab))

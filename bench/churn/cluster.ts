@@ -1,4 +1,5 @@
 /** The processes of one run: controller and three speakers, ours or upstream's, and a router for BGP. */
+
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,6 +14,7 @@ import { createPod } from '../../src/lab/populate.ts'
 import { Processes } from '../../src/lab/processes.ts'
 import { ROOT } from '../../src/lab/programs.ts'
 import { upstreamFolder } from '../../test/framework/programs.ts'
+import { buildBirdConfig } from '../../test/framework/routers/bird-config.ts'
 import { ExtraSpeakers, extraSpeaker, type Speaker } from '../extra-speakers/index.ts'
 import { threadsOf } from '../usage.ts'
 import { ApiServer, flagList } from './api-server.ts'
@@ -144,13 +146,13 @@ export class Cluster {
 
   async #startRouter(): Promise<void> {
     const { router, nodes } = this.plan
-    const sessions = nodes.map(
-      ({ name, address }) => `protocol bgp ${name} {
-        local as ${ASN.router}; neighbor ${address} as ${ASN.nodes}; passive; ipv4 { import all; export none; };
-      }`,
-    )
+    const sessions = nodes.map(({ name, address }) => ({
+      name,
+      local: `as ${ASN.router}`,
+      neighbor: `${address} as ${ASN.nodes}`,
+    }))
     const config = this.server.file('bird.conf')
-    writeFileSync(config, [`router id ${router.address};`, 'protocol device {}', ...sessions].join('\n'))
+    writeFileSync(config, buildBirdConfig({ routerId: router.address, sessions }))
     const argv = ['bird', '-f', '-c', config, '-s', this.server.file('bird.socket')]
     await this.processes.start({ name: 'bird', netns: router.netns, argv })
   }

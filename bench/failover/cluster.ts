@@ -1,6 +1,8 @@
 /** The lab of a case: a Pod on every node, a Service for each address, and the load balancer. */
+
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../../test/framework/lab/commands.ts'
 import type { Balancer } from './balancer.ts'
 import { type Case, isKeepalived } from './cases.ts'
 import { Keepalived } from './keepalived.ts'
@@ -38,7 +40,7 @@ export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promi
   try {
     if (isFast) console.log(`  ${schedulingOf(lab)}`)
     const addresses = Array.from({ length: one.addresses }, (_, n) => `10.200.${(n + 1) >> 8}.${(n + 1) & 255}`)
-    for (const host of [lab.client, lab.router]) await host.exec(['ip', 'route', 'add', POOL, 'dev', 'eth0'])
+    for (const host of [lab.client, lab.router]) await sh(host, `ip route add ${POOL} dev eth0`)
     await lab.apply(manifestOf(lab))
     // Speakers learn many Services much faster at their start than one by one.
     const speakers = isKeepalived(one) || addresses.length === 1 ? [] : lab.plan.nodes.map(({ name }) => name)

@@ -16,11 +16,11 @@ import {
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { onAllMachines } from '../framework/kubernetes/machine.ts'
 import { setFrozen } from '../framework/kubernetes/setup/cgroups.ts'
+import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, serviceOn, startDualStackRouter } from './dual-stack.ts'
-import { sh } from './second-network.ts'
 
 /** HTTP/2 pings alone would need 15 to 45 s. */
 const MAX_RECONNECT_MS = 10_000

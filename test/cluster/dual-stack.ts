@@ -1,7 +1,9 @@
 /** Pools with IPv4 and IPv6 for layer 2 and for BGP, and a router that has a session with BFD to each node. */
+
 import { SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import { addressesOf, client, NAMESPACE, node, owner, plan, router } from '../framework/kubernetes/cluster.ts'
 import { startRouter } from '../framework/kubernetes/installation.ts'
+import { sysctl } from '../framework/lab/commands.ts'
 import { serviceYaml } from '../framework/lab/harness.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
@@ -67,9 +69,9 @@ export function serviceOn(nodeName: string): Promise<string> {
 
 export async function startDualStackRouter(): Promise<Frr> {
   const neighbors = plan.nodes.map(({ address }) => `  neighbor ${address} activate\n`).join('')
-  await router.exec(['sysctl', '-qw', 'net.ipv6.fib_multipath_hash_policy=1'])
+  await sysctl(router, 'net.ipv6.fib_multipath_hash_policy=1')
   // Client and nodes share a link, so the router would redirect the client to one of the nodes.
-  await client.exec(['sysctl', '-qw', 'net.ipv6.conf.eth0.accept_redirects=0'])
+  await sysctl(client, 'net.ipv6.conf.eth0.accept_redirects=0')
   return startRouter(` address-family ipv6 unicast\n${neighbors}  maximum-paths 16\n exit-address-family\n`)
 }
 

@@ -19,12 +19,12 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { MACHINES, onAllMachines } from '../framework/kubernetes/machine.ts'
+import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { clientBehindRouter, echoServers, OpenConnections } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 import { FIREWALL_COMMANDS, withFirewalls } from './firewalls.ts'
-import { sh } from './second-network.ts'
 
 const move = (service: string, to: string) => metallbctl('move', 'service', `default/${service}`, '--to', to)
 const statusSays = (text: RegExp) => until(async () => text.test((await metallbctl('status')).stdout), `${text}`)

@@ -1,4 +1,5 @@
 /** The return path beside kube-proxy, in a cluster with an asymmetric path. */
+
 import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { after, before, describe, test } from 'node:test'
@@ -19,9 +20,11 @@ import {
   webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { until } from '../framework/until.ts'
-import { addSecondNetwork, enableFirewall, removeSecondNetwork, sh } from './second-network.ts'
+import { addSecondNetwork, enableFirewall, removeSecondNetwork } from './second-network.ts'
 
 /** Prints everything that the return path may change. kube-proxy writes its own tables at any time. */
 const SNAPSHOT =
@@ -73,11 +76,12 @@ const MANIFEST = [
   resource('BGPAdvertisement', 'routed', 'ipAddressPools: [routed]'),
 ].join('')
 
-const BIRD_CONFIG = `router id 172.16.0.1;
-protocol device {}
-protocol kernel { ipv4 { export all; }; }
-protocol bgp { local as 64513; neighbor range 172.16.0.0/24 as 64512; ipv4 { import all; export none; }; }
-`
+const BIRD_CONFIG = buildBirdConfig({
+  routerId: '172.16.0.1',
+  forwards: ['ipv4'],
+  multipath: false,
+  sessions: [{ name: 'nodes', local: 'as 64513', neighbor: 'range 172.16.0.0/24 as 64512' }],
+})
 
 describe('an asymmetric path', () => {
   let outside: Host

@@ -1,4 +1,5 @@
 /** A node returns with stalled watches, and a node gets another address without a reboot. */
+
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,6 +19,7 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { startAgain } from '../framework/kubernetes/setup/node.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { arp, serviceYaml } from '../framework/lab/harness.ts'
 import { claimsDuring } from '../framework/traffic/arp-claims.ts'
 import { answersAlone, Load } from '../framework/traffic/load.ts'
@@ -59,7 +61,7 @@ describe('node2', () => {
       `ip address add ${NEW_ADDRESS}/24 dev eth0`,
       `ip address delete ${old}/24 dev eth0`,
     ]
-    await node('node2').exec(['sh', '-ec', renumber.join('\n')])
+    await sh(node('node2'), renumber.join('\n'))
     for (const address of load.addresses)
       await until(async () => {
         const macs = await arp(router, address)

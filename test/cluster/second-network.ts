@@ -7,11 +7,9 @@
  *
  * 172.16.N.H has the IPv6 address fd00:16:N::H.
  */
-import { Host, inside, must, netnsOf, type Plan } from '../../src/lab/index.ts'
 
-export function sh({ netns }: { readonly netns: string }, script: string): Promise<string> {
-  return must([...inside(netns), 'sh', '-ec', script])
-}
+import { Host, must, netnsOf, type Plan } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 
 const configure = (
   device: string,

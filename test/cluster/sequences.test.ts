@@ -1,4 +1,5 @@
 /** The sequences that the webhook names for a change of two objects work, and the router loses no route. */
+
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -18,6 +19,7 @@ import {
 import { commandsOf, install } from '../framework/kubernetes/installation.ts'
 import { serviceYaml } from '../framework/lab/harness.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { until } from '../framework/until.ts'
 
 const ours = (kind: string, name: string, spec: string, version = 'v1beta1') => `
@@ -34,18 +36,9 @@ const advertisements = (localPref: number, pools = 'lan') =>
 
 const ADDRESSES = { low: '203.0.113.0', high: '203.0.113.1', other: '203.0.113.8' }
 
-const bird = new Bird({
-  netns: router.netns,
-  config: `router id ${plan.router.address};
-protocol device {}
-protocol bgp node1 {
-  local ${plan.router.address} as 64512;
-  neighbor ${plan.nodes[0]!.address} as 64512;
-  direct;
-  passive on;
-  ipv4 { import all; export none; };
-}`,
-})
+const session = { name: 'node1', local: `${router.address} as 64512`, neighbor: `${plan.nodes[0]!.address} as 64512` }
+const config = buildBirdConfig({ routerId: router.address, sessions: [{ ...session, options: ['direct'] }] })
+const bird = new Bird({ netns: router.netns, config })
 
 /** Waits until every route has this preference. Rejects if a route was ever withdrawn, or a Service has moved. */
 async function hasAllRoutes(localPref: number): Promise<void> {

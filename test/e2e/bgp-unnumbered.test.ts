@@ -1,8 +1,10 @@
 /** BGP unnumbered over a direct link between each node and a router with FRR. */
+
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { answers, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
@@ -80,7 +82,7 @@ describe('BGP unnumbered to a router with FRR', { skip }, () => {
   })
 
   test('the path disappears with its link, and the session returns with it', async () => {
-    await lab.router.exec(['ip', 'link', 'set', 'node3', 'down'])
+    await sh(lab.router, 'ip link set node3 down')
     await waitFor(async () => (await links()).join() === 'node1,node2', 'the path to be removed')
     await waitFor(
       async () => /interface uplink has no carrier/.test(await show('neighbor', 'tor', '--node', 'node3')),

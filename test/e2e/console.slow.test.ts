@@ -113,7 +113,7 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
   })
 
   test('BGP sessions show their prefixes, and why the router closed one', async () => {
-    bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab).replaceAll('bfd on', 'bfd off') })
+    bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab, { bfd: false }) })
     await bird.start()
     const config = BGP_GUIDE.replace(/ {2}(holdTime|bfdProfile).*\n/g, '')
     await lab.apply(config + serviceYaml('routed', 'web', 'loadBalancerIP: 203.0.113.1'))

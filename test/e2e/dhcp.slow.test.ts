@@ -1,4 +1,5 @@
 /** Addresses from Debian's dnsmasq and Kea, while servers, nodes and the API server fail. */
+
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, type TestContext, test } from 'node:test'
@@ -6,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { services } from '../../src/api/index.ts'
 import { run, waitFor } from '../../src/lab/index.ts'
 import { METALLBCTL } from '../faults/scene.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { isAnswered, serviceYaml } from '../framework/lab/harness.ts'
 import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
 import { lan, SERVERS, type ServerKind, type ServerSettings } from './dhcp-server.ts'
@@ -213,7 +215,7 @@ describe('other trouble', { skip }, () => {
 
   test('an address that another host uses is declined', async t => {
     const scene = await sceneWith(t, 'kea', { range: [30, 31] })
-    await scene.lab.client.exec(['ip', 'address', 'add', `${lan(30)}/24`, 'dev', 'eth0'])
+    await sh(scene.lab.client, `ip address add ${lan(30)}/24 dev eth0`)
     await scene.create('web')
     await problem(scene, 'web', 'AddressInUse')
     assert.deepEqual(await scene.served(1), { web: lan(31) })

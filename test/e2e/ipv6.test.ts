@@ -1,9 +1,11 @@
 /** IPv6 Services by layer 2: NDP, traffic, dual-stack and failover. */
+
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, longestGap, Probe, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -74,17 +76,17 @@ describe('IPv6 by layer 2', { skip }, () => {
   test('unicast neighbor solicitations and duplicate address detection are answered', async () => {
     const [address = ''] = await addressesOf('six', 1)
     const owner = lab.node(await ownerOf(address))
-    await lab.client.exec(['ip', 'neigh', 'replace', address, 'lladdr', owner.mac, 'dev', 'eth0', 'nud', 'probe'])
+    await sh(lab.client, `ip neigh replace ${address} lladdr ${owner.mac} dev eth0 nud probe`)
     await waitFor(async () => {
       const { stdout } = await lab.client.exec(['ip', '-6', 'neigh', 'show', address])
       return stdout.includes('REACHABLE')
     }, 'the entry to be confirmed')
-    await lab.client.exec(['ip', 'addr', 'add', `${address}/64`, 'dev', 'eth0'])
+    await sh(lab.client, `ip addr add ${address}/64 dev eth0`)
     await waitFor(async () => {
       const { stdout } = await lab.client.exec(['ip', '-6', 'addr', 'show', 'dev', 'eth0'])
       return stdout.includes('dadfailed')
     }, 'duplicate address detection to fail')
-    await lab.client.exec(['ip', 'addr', 'del', `${address}/64`, 'dev', 'eth0'])
+    await sh(lab.client, `ip addr del ${address}/64 dev eth0`)
   })
 
   test('if the owner fails another node sends advertisements with the override flag, and requests succeed', async t => {

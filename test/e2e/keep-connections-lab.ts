@@ -1,8 +1,10 @@
 /** Nodes that keep connections, without speakers: the router's routes move the addresses. node4 has the Pod. */
+
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { services } from '../../src/api/index.ts'
-import { type Host, inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
 
 export const ADDRESSES = ['203.0.113.1', '2001:db8:113::1'] as const
@@ -50,7 +52,7 @@ export class KeepingLab {
   }
 
   sh(machine: string, script: string): Promise<string> {
-    return must([...inside(this.lab.netns(machine)), 'sh', '-ec', script])
+    return sh({ netns: this.lab.netns(machine) }, script)
   }
 
   async routeTo(node: number): Promise<void> {

@@ -1,24 +1,12 @@
 /** Layer 2 with selected interfaces that fail, with `--hold-down`, and with the commands that move addresses. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import {
-  BACK_ENDS,
-  DEMO_MANIFEST,
-  type Host,
-  type Lab,
-  programFile,
-  run,
-  startLab,
-  waitFor,
-} from '../../src/lab/index.ts'
+import { BACK_ENDS, DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { addressOf, podsReady, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
-
-async function ip(host: Host, ...args: string[]): Promise<void> {
-  const { code, stderr } = await host.exec(['ip', ...args])
-  assert.equal(code, 0, `ip ${args.join(' ')}: ${stderr}`)
-}
 
 describe('an L2Advertisement that selects an interface', { skip }, () => {
   let lab: Lab
@@ -29,15 +17,15 @@ describe('an L2Advertisement that selects an interface', { skip }, () => {
 
   /** A second network with a link `svc0` of each node. Speakers still reach each other over the LAN. */
   async function addServiceNetwork(): Promise<void> {
-    await ip(lab.client, 'link', 'add', 'svc', 'type', 'bridge')
-    await ip(lab.client, 'address', 'add', '192.168.20.2/24', 'dev', 'svc')
-    await ip(lab.client, 'link', 'set', 'svc', 'up')
+    await sh(lab.client, 'ip link add svc type bridge')
+    await sh(lab.client, 'ip address add 192.168.20.2/24 dev svc')
+    await sh(lab.client, 'ip link set svc up')
     for (const [index, { name }] of lab.plan.nodes.entries()) {
       const mac = `02:00:00:00:20:0${index + 1}`
-      const peer = ['peer', 'name', name, 'netns', lab.netns('client')]
-      await ip(lab.node(name), 'link', 'add', 'svc0', 'address', mac, 'type', 'veth', ...peer)
-      await ip(lab.node(name), 'link', 'set', 'svc0', 'up')
-      await ip(lab.client, 'link', 'set', name, 'master', 'svc', 'up')
+      const peer = `peer name ${name} netns ${lab.netns('client')}`
+      await sh(lab.node(name), `ip link add svc0 address ${mac} type veth ${peer}`)
+      await sh(lab.node(name), 'ip link set svc0 up')
+      await sh(lab.client, `ip link set ${name} master svc up`)
       macs.set(mac, name)
     }
   }
@@ -62,7 +50,7 @@ describe('an L2Advertisement that selects an interface', { skip }, () => {
 
   test('another node takes over while the selected interface of the owner has no link', async t => {
     const cutAt = Date.now()
-    await ip(lab.client, 'link', 'set', first, 'down')
+    await sh(lab.client, `ip link set ${first} down`)
     const newOwner = async () => {
       const node = await owner()
       return node === first ? undefined : node
@@ -72,7 +60,7 @@ describe('an L2Advertisement that selects an interface', { skip }, () => {
     const withdrawn = /"event":"serviceWithdrawn".*"reason":"notOwner"/
     await waitFor(() => withdrawn.test(lab.logs(`speaker-${first}`)), `${first} to withdraw the address`)
     assert.doesNotMatch(lab.logs(`speaker-${first}`), /NodeLeave/, 'the speaker remains a member')
-    await ip(lab.client, 'link', 'set', first, 'up')
+    await sh(lab.client, `ip link set ${first} up`)
     await waitFor(async () => (await owner()) === first, `${first} to answer again`, 30_000)
   })
 
@@ -80,7 +68,7 @@ describe('an L2Advertisement that selects an interface', { skip }, () => {
     const warning = /"IPAdvertisement":\{"interfaces":\["svc0"\]\}.*"localIfs":\[.*"svc0"/g
     const warnings = () => lab.logs(`speaker-${first}`).match(warning)?.length ?? 0
     const before = warnings() // one where the interface had no carrier when the lab started
-    for (const { name } of lab.plan.nodes) await ip(lab.client, 'link', 'set', name, 'down')
+    for (const { name } of lab.plan.nodes) await sh(lab.client, `ip link set ${name} down`)
     await waitFor(() => warnings() > before, 'the warning')
     assert.equal(await owner(), undefined)
   })

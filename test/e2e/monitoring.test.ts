@@ -1,9 +1,11 @@
 /** Prometheus scrapes a lab: each fault fires its alerts and no others, and each panel shows what is the case. */
+
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { PANELS, RULES } from '../framework/deploy/monitoring.ts'
 import { eventually } from '../framework/eventually.ts'
+import { sh, sysctl } from '../framework/lab/commands.ts'
 import { arp, POOL_SIX, serveDemo, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
@@ -238,7 +240,7 @@ describe('alerts and dashboards', { skip }, () => {
 
   test('the router runs no BFD, and then it stops', async () => {
     await bird.stop()
-    bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab).replaceAll('bfd on', 'bfd off') })
+    bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab, { bfd: false }) })
     await bird.start()
     await lab.apply(patient(BGP_GUIDE))
     await shows({ 'BGP sessions up': '2', 'BFD sessions down': '2' })
@@ -249,7 +251,7 @@ describe('alerts and dashboards', { skip }, () => {
   })
 
   test("a BGPPeer selects no node, a Service has the gateway's address, and an owner lacks the subnet", async () => {
-    await lab.node('node1').exec(['ip', 'address', 'add', '198.18.0.11/24', 'dev', 'eth0'])
+    await sh(lab.node('node1'), 'ip address add 198.18.0.11/24 dev eth0')
     await lab.apply(MISTAKES)
     await fires({
       MetalLBBGPNoSessions: /BGPPeer/,
@@ -304,7 +306,7 @@ describe('alerts and dashboards', { skip }, () => {
   })
 
   test('a node agent cannot keep connections', async () => {
-    await lab.node('node2').exec(['sysctl', '-qw', 'net.netfilter.nf_conntrack_tcp_loose=0'])
+    await sysctl(lab.node('node2'), 'net.netfilter.nf_conntrack_tcp_loose=0')
     await lab.keepConnections.start()
     await lab.restartSpeaker('node2') // the running one looks for an agent only once a minute
     await fires({ MetalLBNodeAgentProblem: /node2 .* strictConntrack/ })

@@ -1,4 +1,5 @@
 /** Pools contain the addresses of the gateway (.1), of the client (.2) and a floating address of a node (.3). */
+
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { after, before, describe, test } from 'node:test'
@@ -10,8 +11,9 @@ import {
   pods,
   services,
 } from '../../src/api/index.ts'
-import { type Host, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 
 const namespace = 'metallb-system'
@@ -24,11 +26,6 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
   let lab: Lab
   let captured = ''
 
-  async function run(host: Host, script: string): Promise<string> {
-    const { code, stdout, stderr } = await host.exec(['sh', '-ec', script])
-    assert.equal(code, 0, stderr)
-    return stdout
-  }
   const metallbctl = (args: string[], input = '') =>
     new Promise<string>(resolve => {
       const argv = [programFile('metallbctl'), ...args, '--kubeconfig', lab.kubeconfig]
@@ -62,15 +59,15 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
   before(async () => {
     const speakerFlags = [`--arp-frames-per-second=${FRAMES_PER_SECOND}`]
     lab = await startLab({ name: 'otherhosts', nodes: NODES.length, metallb: false, speakerFlags })
-    await run(lab.node(2), `ip addr add ${four(3)}/32 dev eth0; ip addr add ${six(3)}/128 dev eth0 nodad`)
+    await sh(lab.node(2), `ip addr add ${four(3)}/32 dev eth0; ip addr add ${six(3)}/128 dev eth0 nodad`)
     // As kube-proxy in IPVS mode without strictARP. The kernel may have no dummy devices.
     const ipvs = `
       ip link add kube-ipvs0 type bridge
       ip link set kube-ipvs0 arp off
       ip addr add ${four(4)}/32 dev kube-ipvs0
       sysctl -w net.ipv4.conf.all.arp_ignore=0 net.ipv4.conf.eth0.arp_ignore=0`
-    for (const node of NODES) await run(lab.node(node), ipvs)
-    await run(lab.router, 'sysctl -w net.ipv4.conf.eth0.proxy_arp=1 net.ipv4.conf.eth0.proxy_arp_pvlan=1')
+    for (const node of NODES) await sh(lab.node(node), ipvs)
+    await sh(lab.router, 'sysctl -w net.ipv4.conf.eth0.proxy_arp=1 net.ipv4.conf.eth0.proxy_arp_pvlan=1')
     const tcpdump = lab.client.start('tcpdump -Z root --immediate-mode -s200 -lnett -i eth0 arp or icmp6'.split(' '))
     for (const stream of [tcpdump.stdout!, tcpdump.stderr!])
       stream.on('data', text => {
@@ -124,7 +121,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
 
   test('proxy ARP and kube-ipvs0 are no conflict, and a conflict ends with its Service', async () => {
     await waitFor(() => probesFor(four(4)) > 0 && probesFor(six(4)) > 0, 'the probes')
-    const replies = await run(lab.client, `arping -c 2 -i eth0 ${four(4)} || true`)
+    const replies = await sh(lab.client, `arping -c 2 -i eth0 ${four(4)} || true`)
     for (const { name, mac } of [lab.router, lab.node(1), lab.node(2)])
       assert.ok(replies.includes(mac), `${name} answers clients`)
     await lab.kubectl(['delete', 'service', 'taken4', 'taken6', 'gateway'])

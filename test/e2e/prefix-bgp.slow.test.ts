@@ -1,7 +1,9 @@
 /** A pool that follows the prefix of its link, announced by BGP alone to a router with FRR. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { eventually } from '../framework/eventually.ts'
+import { sysctl } from '../framework/lab/commands.ts'
 import { whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { prefixOf, timeToAnswer, underLoad } from '../framework/traffic/prefix-load.ts'
@@ -46,7 +48,7 @@ test('the routes follow the prefix, and open connections go on', { skip: skip ||
     })
   const hostRoutes = (...nets: number[]) => nets.flatMap(net => scene.addresses(net).map(address => `${address}/128`))
   // By default the router hashes the flow label, which Linux changes when it retransmits.
-  await lab.router.exec(['sysctl', '-qw', 'net.ipv6.fib_multipath_hash_policy=1'])
+  await sysctl(lab.router, 'net.ipv6.fib_multipath_hash_policy=1')
   await frr.start()
   await lab.apply(PEER + advertisement(128))
   await lab.kubectl(['delete', '-n', 'metallb-system', 'l2advertisement', 'lan'])

@@ -1,8 +1,10 @@
 /** A node that was cut off, or whose address has changed, claims no address of another node. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { pods, services } from '../../src/api/index.ts'
 import { type Lab, must, SERVICE_RANGE, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { arp, layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 import { claimsDuring } from '../framework/traffic/arp-claims.ts'
 
@@ -97,7 +99,7 @@ describe('node2', { skip: whyNoLab() ?? false }, () => {
   test('leaves its addresses to the others when it is renumbered, and restarts when its Pod is', async () => {
     const node = lab.node('node2')
     const podIP = '192.168.10.42'
-    await node.exec(['sh', '-ec', `ip address delete ${node.address}/24 dev eth0; ip address add ${podIP}/24 dev eth0`])
+    await sh(node, `ip address delete ${node.address}/24 dev eth0; ip address add ${podIP}/24 dev eth0`)
     for (const address of addresses) await answersAlone(address, 'node1', 'node3')
     assert.doesNotMatch(lab.logs('speaker-node2'), /starting shutdown/)
     const body = { status: { podIP, podIPs: [{ ip: podIP }] } }

@@ -1,4 +1,5 @@
 /** `metallbctl status` and `get` with real speakers, a real router, and the permissions that the guide lists. */
+
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -7,6 +8,7 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, run, waitFor } from '../../src/lab/index.ts'
 import { eventually } from '../framework/eventually.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { layer2Yaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
 import { METALLBCTL, startScene } from '../framework/lab/status-scene.ts'
 import { BIRD } from '../framework/routers/bird.ts'
@@ -90,7 +92,7 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
   })
 
   test('status names a host that answers for an address, and an owner without the subnet', async t => {
-    await lab.node('node1').exec(['ip', 'address', 'add', '198.18.0.11/24', 'dev', 'eth0'])
+    await sh(lab.node('node1'), 'ip address add 198.18.0.11/24 dev eth0')
     await lab.apply(layer2Yaml('taken', '192.168.10.2/32') + layer2Yaml('dark', '198.18.0.200/32'))
     const spec = { nodeSelectors: [{ matchLabels: { 'kubernetes.io/hostname': 'node2' } }] }
     await kubectl(`patch -n metallb-system l2advertisement dark --type merge -p ${JSON.stringify({ spec })}`)

@@ -1,6 +1,5 @@
 /** What MetalLB and the router are configured with while nothing is broken. */
 import { SERVICE_RANGE6 } from '../../src/lab/index.ts'
-import type { Plan } from '../../src/lab/topology.ts'
 import { serviceYaml } from '../framework/lab/harness.ts'
 
 /** A client in the network of the nodes, and one behind the router. */
@@ -51,23 +50,3 @@ ${serviceYaml('six', 'web', 'ipFamilies: [IPv6]').replace('metadata: { name: six
 ${serviceYaml('routed', 'web').replace('metadata: { name: routed }', from('routed'))}
 ${ROUTED_NEAR}
 `
-
-export function birdConfig({ nodes }: Plan): string {
-  const neighbors = nodes.map(
-    ({ name, address }) => `protocol bgp ${name} {
-  local 192.168.10.1 as 64513;
-  neighbor ${address} as 64512;
-  passive on;
-  password "secret";
-  bfd on;
-  error wait time 1, 2;
-  ipv4 { import all; export none; };
-}`,
-  )
-  return `router id 192.168.10.1;
-protocol device {}
-protocol bfd { interface "eth0" { min rx interval 1000 ms; min tx interval 1000 ms; multiplier 5; }; }
-protocol kernel { merge paths on; ipv4 { export all; }; }
-${neighbors.join('\n')}
-`
-}

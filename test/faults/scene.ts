@@ -1,11 +1,13 @@
 /** A lab or a real cluster with Services of every kind, in which the faults of the catalogue are provoked. */
+
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { sh } from '../framework/lab/commands.ts'
 import { podYaml, serviceYaml } from '../framework/lab/harness.ts'
-import { prepareRouter } from '../framework/routers/bgp-router.ts'
+import { birdConfig, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
-import { birdConfig, CONFIGURATION, FAR_CLIENT } from './configuration.ts'
+import { CONFIGURATION, FAR_CLIENT } from './configuration.ts'
 
 /** What `metallbctl diagnose -o json` prints. */
 export interface Diagnosis {
@@ -26,6 +28,9 @@ export type Undo = () => Promise<unknown>
 
 /** The bundle of the command line tool, which users run. */
 export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
+
+/** As in the BFDProfile `slow`. */
+const SLOW_BFD = { intervalMs: 1000, multiplier: 5 }
 
 const PODS = ['web-1', 'web-2', 'web-3']
 
@@ -56,7 +61,7 @@ export class Scene<S extends Site = Site> {
 
   constructor(lab: S) {
     this.lab = lab
-    this.router = new Bird({ netns: lab.plan.router.netns, config: birdConfig(lab.plan) })
+    this.router = new Bird({ netns: lab.plan.router.netns, config: birdConfig(lab, SLOW_BFD) })
   }
 
   /** `populate` creates the configuration, the Services and their Pods. */
@@ -131,7 +136,7 @@ export class Scene<S extends Site = Site> {
   }
 
   shell(machine: string, script: string): Promise<string> {
-    return must([...inside(this.lab.netns(machine)), 'sh', '-ec', script])
+    return sh({ netns: this.lab.netns(machine) }, script)
   }
 
   // ── what breaks something, and returns its repair ──
@@ -191,7 +196,7 @@ export class Scene<S extends Site = Site> {
 
   /** Gives the router another configuration. */
   async configureRouter(change: (config: string) => string): Promise<Undo> {
-    const config = birdConfig(this.lab.plan)
+    const config = birdConfig(this.lab, SLOW_BFD)
     await this.router.configure(change(config))
     return () => this.router.configure(config)
   }

@@ -1,4 +1,5 @@
 /** A router at a link-local address, on a link that the kernel would not choose by itself. */
+
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { LinuxLiveness } from '../../src/adapters/linux/index.ts'
@@ -11,6 +12,7 @@ import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { FakeInterfaces } from '../../src/testing/fake-speaker.ts'
 import { currentInterfaces } from '../framework/lab/fresh-network.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { besideRouter, has, running } from './bgp-scene.ts'
 import { aPeer, FAST } from './speaker.ts'
 
@@ -18,22 +20,17 @@ const NETNS = `bgp-link-local-${process.pid}`
 const WEB = '2001:db8:5::10/128'
 const PEER = aPeer('ipv6', { endpoint: { address: parseAddress('fe80::1')!, zone: 'eth1' }, connectMs: 1000 })
 
-const bird = () =>
-  new Bird({
-    netns: NETNS,
-    config: `router id 10.20.0.2;
-protocol device {}
-protocol bfd { interface "eth1" {}; }
-protocol bgp speaker {
-  local fe80::1 as 64501;
-  neighbor fe80::2 as 64500;
-  interface "eth1";
-  passive on;
-  password "secret";
-  bfd on;
-  ipv6 { import all; export none; };
-}`,
-  })
+const SESSION: BirdSession = {
+  name: 'speaker',
+  local: 'fe80::1 as 64501',
+  neighbor: 'fe80::2 as 64500',
+  families: ['ipv6'],
+  password: 'secret',
+  bfd: true,
+  options: ['interface "eth1"'],
+}
+const BFD = { on: 'eth1', intervalMs: 100, multiplier: 5 }
+const config = buildBirdConfig({ routerId: '10.20.0.2', bfd: BFD, sessions: [SESSION] })
 
 besideRouter('a link-local peer that names its link', NETNS, () => {
   before(async () => {
@@ -49,7 +46,7 @@ besideRouter('a link-local peer that names its link', NETNS, () => {
     await liveness.start()
     const interfaces = new FakeInterfaces()
     interfaces.set(...currentInterfaces())
-    const { router, speaker } = await running(t, bird(), { liveness, interfaces })
+    const { router, speaker } = await running(t, new Bird({ netns: NETNS, config }), { liveness, interfaces })
     t.after(() => liveness.stop())
     await speaker.announce('web', WEB)
     speaker.peer({ ...PEER, password: 'secret', bfdProfile: FAST.name })

@@ -1,9 +1,11 @@
 /** BGP roles (RFC 9234) with FRR and BIRD: matching and mismatched roles, and the attribute ONLY_TO_CUSTOMER. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
 import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { frrRouter } from '../framework/routers/frr.ts'
 import { linkTo, OURS, THEIRS, unlink } from '../framework/routers/router.ts'
 import { has, plain, running, whyNoBgp } from './bgp-scene.ts'
@@ -55,15 +57,9 @@ describe('BGP roles', { skip: whyNoBgp() ?? false }, () => {
     ['customer', 'provider', false],
   ] as const)
     test(`we are ${role}, BIRD is ${theirs}: our routes ${marked ? 'have' : 'lack'} ONLY_TO_CUSTOMER`, async t => {
-      const config = `router id 10.20.0.2;
-protocol device {}
-protocol bgp speaker {
-  local ${THEIRS.ipv4} as 64501;
-  neighbor ${OURS.ipv4} as 64500;
-  direct; passive on; ${theirs === 'nothing' ? '' : `local role ${theirs};`}
-  ipv4 { import all; export none; };
-}
-`
+      const ends = { name: 'speaker', local: `${THEIRS.ipv4} as 64501`, neighbor: `${OURS.ipv4} as 64500` }
+      const options = ['direct', theirs !== 'nothing' && `local role ${theirs}`]
+      const config = buildBirdConfig({ routerId: THEIRS.ipv4, sessions: [{ ...ends, options }] })
       const { router, speaker } = await running(t, new Bird({ netns: NETNS, config }))
       await speaker.announce('web', PREFIX)
       speaker.peer(aPeer('ipv4', { role }))

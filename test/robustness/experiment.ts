@@ -1,4 +1,5 @@
 /** One run on a testbed: sets up the workload, injects the faults, and writes history and logs into a folder. */
+
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -7,6 +8,7 @@ import { Applier, Host, run, waitFor } from '../../src/lab/index.ts'
 import { NODES, type Options, type Scenario } from '../framework/faults/scenario.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import type { Header, Recorder, WatchedService } from '../framework/guarantees/history.ts'
+import { sysctl } from '../framework/lab/commands.ts'
 import { prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { until } from '../framework/until.ts'
@@ -54,7 +56,7 @@ export async function runExperiment({ command, folder, options, schedule, startT
 async function startRouter({ plan }: Testbed, options: Options, folder: string): Promise<Bird> {
   const router = new Host(plan.router)
   await prepareRouter({ router })
-  await router.exec(['sysctl', '-qw', 'net.ipv6.fib_multipath_hash_policy=1'])
+  await sysctl(router, 'net.ipv6.fib_multipath_hash_policy=1')
   const bird = new Bird({ netns: router.netns, config: routerConfig(plan, options, join(folder, 'router.log')) })
   await bird.start()
   return bird

@@ -1,8 +1,10 @@
 /** The configuration of MetalLB and of the router, and the Services that clients use. */
+
 import type { KubeObject } from '../../src/core/object.ts'
 import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import type { Options } from '../framework/faults/scenario.ts'
 import type { WatchedService } from '../framework/guarantees/history.ts'
+import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
 
 export const NAMESPACE = 'metallb-system'
 const PASSWORD = 'secret'
@@ -112,28 +114,30 @@ export function addressesOf({ index }: NodePlan): string[] {
 
 /** The router is both peers. It uses the routes of the first only, so the loss of the second must change nothing. */
 export function routerConfig({ router, nodes }: Plan, { bfd }: Options, logFile: string): string {
-  const sessions = nodes.flatMap(node => [
-    ...addressesOf(node).map(
-      (address, i) => `protocol bgp ${node.name}_first${i} from speaker {
-  neighbor ${address} as 64512;
-  bfd ${bfd ? 'on' : 'off'};
-  ipv4 { import all; export none; };
-  ipv6 { import all; export none; };
-}`,
-    ),
-    `protocol bgp ${node.name}_second from speaker {
-  neighbor ${node.address6} as 64512;
-  password "${PASSWORD}";
-  ipv6 { import none; export none; };
-}`,
-  ])
-  return `router id ${router.address};
-log "${logFile}" all;
-protocol device {}
-protocol bfd { interface "eth0" { interval 700 ms; multiplier 3; }; }
-protocol kernel { merge paths on; ipv4 { export all; }; }
-protocol kernel { merge paths on; ipv6 { export all; }; }
-template bgp speaker { local as 64513; passive on; error wait time 1, 2; debug { states, events }; }
-${sessions.join('\n')}
-`
+  const common = { local: 'as 64513', options: ['debug { states, events }'] }
+  const first = (name: string, address: string): BirdSession => ({
+    ...common,
+    name,
+    neighbor: `${address} as 64512`,
+    families: ['ipv4', 'ipv6'],
+    bfd,
+  })
+  const second = ({ name, address6 }: NodePlan): BirdSession => ({
+    ...common,
+    name: `${name}_second`,
+    neighbor: `${address6} as 64512`,
+    families: ['ipv6'],
+    imports: 'none',
+    password: PASSWORD,
+  })
+  return buildBirdConfig({
+    routerId: router.address,
+    logFile,
+    bfd: { intervalMs: 700, multiplier: 3 },
+    forwards: ['ipv4', 'ipv6'],
+    sessions: nodes.flatMap(node => [
+      ...addressesOf(node).map((address, i) => first(`${node.name}_first${i}`, address)),
+      second(node),
+    ]),
+  })
 }

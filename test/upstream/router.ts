@@ -1,10 +1,13 @@
 /** BIRD on the router. Each installation has sessions of its own, on a port of its own. */
+
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inside, must } from '../../src/lab/index.ts'
+import { must } from '../../src/lab/index.ts'
 import { Daemons } from '../framework/daemon.ts'
 import { dir, plan, router } from '../framework/kubernetes/cluster.ts'
+import { sysctl } from '../framework/lab/commands.ts'
 import { prepareRouter } from '../framework/routers/bgp-router.ts'
+import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { INSTALLATIONS } from './results.ts'
 import { ASN, bgpPortOf } from './workload.ts'
 
@@ -17,24 +20,18 @@ const HASH_BY_FLOW = ['ipv4', 'ipv6'].flatMap(family => [
 function configuration(): string {
   const sessions = INSTALLATIONS.flatMap(installation =>
     plan.nodes.map(
-      ({ name, address }) => `protocol bgp ${installation}_${name} {
-  local ${router.address} port ${bgpPortOf(installation)} as ${ASN.router};
-  neighbor ${address} port ${bgpPortOf(installation)} as ${ASN.nodes};
-  passive on;
-  error wait time 1, 1;
-  debug { states, routes };
-  ipv4 { import all; export none; };
-  ipv6 { import all; export none; };
-}`,
+      ({ name, address }): BirdSession => ({
+        name: `${installation}_${name}`,
+        local: `${router.address} port ${bgpPortOf(installation)} as ${ASN.router}`,
+        neighbor: `${address} port ${bgpPortOf(installation)} as ${ASN.nodes}`,
+        families: ['ipv4', 'ipv6'],
+        maxErrorWaitSeconds: 1,
+        options: ['debug { states, routes }'],
+      }),
     ),
   )
-  return `log "${dir}/router.log" all;
-router id ${router.address};
-protocol device {}
-protocol kernel { merge paths on; ipv4 { export all; }; }
-protocol kernel { merge paths on; ipv6 { export all; }; }
-${sessions.join('\n')}
-`
+  const logFile = `${dir}/router.log`
+  return buildBirdConfig({ routerId: router.address, logFile, forwards: ['ipv4', 'ipv6'], sessions })
 }
 
 export class Router extends Daemons {
@@ -44,7 +41,7 @@ export class Router extends Daemons {
 
   async start(): Promise<void> {
     await prepareRouter({ router })
-    await must([...inside(this.netns), 'sysctl', '-qw', ...HASH_BY_FLOW])
+    await sysctl(router, ...HASH_BY_FLOW)
     for (const family of ['-4', '-6']) await this.output(['ip', family, 'route', 'flush', 'proto', 'bird'])
     const file = join(this.dir, 'bird.conf')
     writeFileSync(file, configuration())

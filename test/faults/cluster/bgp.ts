@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configure } from '../../framework/kubernetes/cluster.ts'
 import { Bird } from '../../framework/routers/bird.ts'
+import { buildBirdConfig } from '../../framework/routers/bird-config.ts'
 import { until } from '../../framework/until.ts'
 import { CONFIGURATION, NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
@@ -25,18 +26,13 @@ async function replacePeer(scene: Scene, spec: object): Promise<Undo> {
 }
 
 /** The configuration of the BIRD that Calico runs on a node. */
-const calico = (address: string) => `router id ${address};
-protocol device {}
-protocol bgp tor {
-  local ${address} as 64512;
-  neighbor 192.168.10.1 as 64513;
-  password "secret";
-  connect delay time 1;
-  connect retry time 1;
-  error wait time 1, 2;
-  ipv4 { import none; export none; };
+function calico(address: string): string {
+  const ends = { name: 'tor', local: `${address} as 64512`, neighbor: '192.168.10.1 as 64513' }
+  return buildBirdConfig({
+    routerId: address,
+    sessions: [{ ...ends, password: 'secret', dials: true, imports: 'none' }],
+  })
 }
-`
 
 /** Longer than the detection time of the BFDProfile. */
 const BFD_GONE_MS = 7000

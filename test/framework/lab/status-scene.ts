@@ -1,8 +1,10 @@
 /** A lab with layer 2 and BGP, and a few Services that work: for tests of `status` and `get`, and the README. */
+
 import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Lab, must, startLab } from '../../../src/lab/index.ts'
+import { inside, type Lab, must, startLab } from '../../../src/lab/index.ts'
 import { BIRD } from '../routers/bird.ts'
+import { buildBirdConfig } from '../routers/bird-config.ts'
 import { podYaml, serviceYaml } from './harness.ts'
 
 const CONFIGURATION = `
@@ -32,11 +34,11 @@ metadata: { name: tor, namespace: metallb-system }
 spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1 }
 `
 
-const BIRD_CONFIGURATION = `router id 192.168.10.1;
-protocol device {}
-protocol kernel { merge paths on; ipv4 { export all; }; }
-protocol bgp nodes { local as 64513; neighbor range 192.168.10.0/24 as 64512; ipv4 { import all; export none; }; }
-`
+const BIRD_CONFIGURATION = buildBirdConfig({
+  routerId: '192.168.10.1',
+  forwards: ['ipv4'],
+  sessions: [{ name: 'nodes', local: 'as 64513', neighbor: 'range 192.168.10.0/24 as 64512' }],
+})
 
 const ADDRESSES = { web: '192.168.10.200', api: '192.168.10.201', dns: '192.168.10.202', shop: '203.0.113.16' }
 
@@ -48,7 +50,7 @@ export async function startScene(name: string): Promise<Lab> {
   try {
     const file = join(lab.dir, 'bird.conf')
     writeFileSync(file, BIRD_CONFIGURATION)
-    await lab.router.exec([BIRD, '-c', file, '-s', join(lab.dir, 'bird.ctl')])
+    await must([...inside(lab.router.netns), BIRD, '-c', file, '-s', join(lab.dir, 'bird.ctl')])
     await lab.apply(CONFIGURATION)
     const services = Object.entries(ADDRESSES).map(([one, ip]) => serviceYaml(one, 'web', `loadBalancerIP: ${ip}`))
     await lab.apply([podYaml('web', 'web'), ...services].join('\n'))

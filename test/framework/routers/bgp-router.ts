@@ -1,8 +1,11 @@
 /** Configurations of FRR and BIRD for the lab's router, with BGP and BFD to each node as in docs/guide/bgp.md. */
+
 import { readFileSync } from 'node:fs'
 import { type Lab, must } from '../../../src/lab/index.ts'
+import { sysctl } from '../lab/commands.ts'
 import { podsReady, podYaml, serviceYaml } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
+import { buildBirdConfig } from './bird-config.ts'
 import { BGPD } from './frr.ts'
 
 /** The first YAML example of the guide, with this BFD interval. */
@@ -23,7 +26,7 @@ export function whyNoFrr(): string | undefined {
 /** Makes the router choose paths by flow and send no ICMP redirects. */
 export async function prepareRouter({ router }: Pick<Lab, 'router'>): Promise<void> {
   const noRedirects = ['net.ipv4.conf.all.send_redirects=0', 'net.ipv4.conf.eth0.send_redirects=0']
-  await router.exec(['sysctl', '-qw', 'net.ipv4.fib_multipath_hash_policy=1', ...noRedirects])
+  await sysctl(router, 'net.ipv4.fib_multipath_hash_policy=1', ...noRedirects)
 }
 
 /** The link-local IPv6 address of an interface. */
@@ -50,26 +53,19 @@ ${neighbors.join('\n')}
 `
 }
 
-export function birdConfig(lab: Lab): string {
-  const neighbors = lab.plan.nodes.map(
-    ({ name, address }) => `protocol bgp ${name} {
-  local 192.168.10.1 as 64513;
-  neighbor ${address} as 64512;
-  passive on;
-  password "secret";
-  bfd on;
-  error wait time 1, 2;
-  ipv4 { import all; export none; };
-}`,
-  )
-  return `router id 192.168.10.1;
-protocol device {}
-protocol bfd {
-  interface "eth0" { min rx interval 50 ms; min tx interval 50 ms; multiplier 3; };
-}
-protocol kernel { merge paths on; ipv4 { export all; }; }
-${neighbors.join('\n')}
-`
+export function birdConfig({ plan }: Pick<Lab, 'plan'>, { bfd = true, intervalMs = 50, multiplier = 3 } = {}): string {
+  return buildBirdConfig({
+    routerId: plan.router.address,
+    forwards: ['ipv4'],
+    bfd: { intervalMs, multiplier },
+    sessions: plan.nodes.map(({ name, address }) => ({
+      name,
+      local: `${plan.router.address} as 64513`,
+      neighbor: `${address} as 64512`,
+      password: 'secret',
+      bfd,
+    })),
+  })
 }
 
 /** Applies the configuration and a Service `web` with one Pod per node, and waits until the Pods are ready. */

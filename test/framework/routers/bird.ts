@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { TcpAoKey } from '../../../src/core/config/index.ts'
 import { waitFor } from '../../../src/lab/index.ts'
 import { Daemons } from '../daemon.ts'
+import { type BirdSession, buildBirdConfig } from './bird-config.ts'
 import { inRelease } from './frr-releases.ts'
 import { OURS, type Router, type RouterConfig, THEIRS } from './router.ts'
 
@@ -72,24 +73,28 @@ export function birdRouter(router: RouterConfig, root = '/'): Bird {
 export function birdConfig(router: RouterConfig): string {
   const { over, ourAsn, asn, password, gtsm, hops = 1, dials, bfd, addPath } = router
   const { us, them } = router.between ?? { us: OURS[over], them: THEIRS[over] }
-  return `router id 10.20.0.2;
-protocol device {}
-${bfd ? 'protocol bfd { interface "eth0" { min rx interval 50 ms; min tx interval 50 ms; multiplier 3; }; }' : ''}
-${router.via ? `protocol static { ipv4; route 0.0.0.0/0 via ${router.via}; }` : ''}
-protocol bgp speaker {
-  local ${them} as ${asn};
-  neighbor ${us} as ${ourAsn};
-  ${hops > 1 ? `multihop ${hops};` : 'direct;'}
-  error wait time 1, 2;
-  ${bfd ? 'bfd on;' : ''}
-  ${dials ? 'connect delay time 1; connect retry time 1;' : 'passive on;'}
-  ${password ? `password "${password}";` : ''}
-  ${router.aoKeys ? `authentication ao; keys { ${router.aoKeys.map(aoKey).join(' ')} };` : ''}
-  ${gtsm ? 'ttl security on;' : ''}
-  ipv4 { import all; export none; extended next hop on; ${addPath ? 'add paths rx;' : ''} };
-  ipv6 { import all; export none; ${addPath ? 'add paths rx;' : ''} };
-}
-`
+  const addsPaths = addPath && 'add paths rx'
+  const session: BirdSession = {
+    name: 'speaker',
+    local: `${them} as ${asn}`,
+    neighbor: `${us} as ${ourAsn}`,
+    families: ['ipv4', 'ipv6'],
+    dials,
+    password,
+    bfd,
+    options: [
+      hops > 1 ? `multihop ${hops}` : 'direct',
+      router.aoKeys && `authentication ao; keys { ${router.aoKeys.map(aoKey).join(' ')} }`,
+      gtsm && 'ttl security on',
+    ],
+    familyOptions: { ipv4: ['extended next hop on', addsPaths], ipv6: [addsPaths] },
+  }
+  return buildBirdConfig({
+    routerId: THEIRS.ipv4,
+    sessions: [session],
+    bfd: bfd ? { intervalMs: 50, multiplier: 3 } : undefined,
+    defaultGateway: router.via,
+  })
 }
 
 /** Our SendID is the router's RecvID (RFC 5925 section 3.1). */

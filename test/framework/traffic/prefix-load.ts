@@ -1,9 +1,11 @@
 /** A pool that follows the LAN's prefix, and the load under which that changes. For the lab and for real clusters. */
+
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { type Host, Probe, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
+import { sysctl } from '../lab/commands.ts'
 
 export const PREFIX_CLIENT = [process.execPath, fileURLToPath(new URL('prefix-client.ts', import.meta.url))]
 
@@ -32,7 +34,7 @@ export const renumbered = (address: string, net: number) => address.replace(/^20
 
 /** Makes the client reach the Services through the router, as from outside. */
 export async function ignoreAdvertisements(client: Host): Promise<void> {
-  await client.exec(['sh', '-c', 'echo 0 >/proc/sys/net/ipv6/conf/eth0/accept_ra'])
+  await sysctl(client, 'net.ipv6.conf.eth0.accept_ra=0')
 }
 
 /**
@@ -87,5 +89,5 @@ export async function timeToAnswer(client: Host, address: string, change: () => 
 }
 
 async function usePorts(client: Host, range: string): Promise<void> {
-  await client.exec(['sh', '-c', `echo ${range} >/proc/sys/net/ipv4/ip_local_port_range`])
+  await sysctl(client, `net.ipv4.ip_local_port_range=${range}`)
 }
