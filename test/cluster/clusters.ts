@@ -7,19 +7,14 @@ export interface TestCluster extends ClusterOptions {
   readonly scenarios: readonly string[]
 }
 
-/** CI has time only for these. */
-export const CI_CLUSTERS: readonly TestCluster[] = [
+export const CLUSTERS: readonly TestCluster[] = [
   {
     name: 'main',
     nodes: 3,
     proxy: 'nftables',
-    scenarios: ['return-path', 'containers', 'traffic', 'dead-node', 'stopped-node'],
+    scenarios: ['helm-newest', 'containers', 'traffic', 'dead-node', 'stopped-node'],
   },
-  { name: 'switch', nodes: 2, proxy: 'nftables', scenarios: ['helm-newest', 'helm-upgrade'] },
-]
-
-export const CLUSTERS: readonly TestCluster[] = [
-  ...CI_CLUSTERS,
+  { name: 'switch', nodes: 2, proxy: 'nftables', scenarios: ['helm-upgrade', 'return-path'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'] },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['frr', 'frr-k8s'] },

@@ -7,8 +7,6 @@
  *
  * The names of clusters count for the whole machine. A prefix lets several checkouts run them at the same time.
  */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -16,8 +14,9 @@ import { labDirectory } from '../../src/lab/index.ts'
 import { frrArchive, metallbArchive, setUp, upstreamArchive } from '../framework/kubernetes/setup/images.ts'
 import { publishReleases } from '../framework/kubernetes/setup/published.ts'
 import { LAST_RELEASE, RELEASES, type Release, releaseAt } from '../framework/kubernetes/setup/releases.ts'
-import { onClient, planOf, removeCluster, startCluster } from '../framework/kubernetes/setup/start.ts'
-import { CI_CLUSTERS, CLUSTERS, type TestCluster } from './clusters.ts'
+import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
+import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
+import { CLUSTERS, type TestCluster } from './clusters.ts'
 
 /** Each earlier release takes a build of its own, so only these scenarios get their images. */
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
@@ -59,19 +58,11 @@ const clusters = candidates()
   }))
   .filter(({ scenarios }) => scenarios.length > 0)
 const kept = values.keep ? clusters[0] : undefined
-const removals = new Map<TestCluster, Promise<void>>()
-const removeAll = () => Promise.all(clusters.map(remove))
 
-if (values.remove) await removeAll()
+if (values.remove) await Promise.all(clusters.map(removeCluster))
 else {
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => removeAll().finally(() => process.exit(1)))
-  const results: boolean[] = []
-  for (const cluster of clusters) {
-    if (removals.has(cluster)) break // a signal has ended the run
-    results.push(await runOn(cluster))
-  }
+  for (const cluster of clusters) if (!(await runOn(cluster))) process.exitCode = 1
   if (kept !== undefined) explainKept(kept)
-  process.exitCode = results.every(Boolean) ? 0 : 1
 }
 
 function requireKnown(kind: string, name: string, known: readonly string[]): void {
@@ -81,8 +72,8 @@ function requireKnown(kind: string, name: string, known: readonly string[]): voi
 }
 
 function candidates(): readonly TestCluster[] {
-  if (values.cluster !== undefined) return CLUSTERS.filter(({ name }) => name === values.cluster)
-  return values.all || values.remove || wanted.length > 0 ? CLUSTERS : CI_CLUSTERS
+  if (values.cluster === undefined && (values.all || values.remove || wanted.length > 0)) return CLUSTERS
+  return CLUSTERS.filter(({ name }) => name === (values.cluster ?? 'main'))
 }
 
 /** Returns the archives that the nodes import. */
@@ -97,27 +88,15 @@ async function buildImages({ name, images, scenarios }: TestCluster): Promise<st
 
 /** True if all scenarios pass. */
 async function runOn(cluster: TestCluster): Promise<boolean> {
-  try {
-    if (cluster.isLikeK3s) await setUp('install_kube_router')
-    if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
-    await startCluster(cluster, await buildImages(cluster))
-    console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.scenarios.join(', ')}`)
-    const files = cluster.scenarios.map(name => `test/cluster/${name}.test.ts`)
-    const [program = '', ...args] = [...onClient(cluster), process.execPath, 'tools/run-tests.ts', 'cluster', ...files]
-    const [code] = await once(spawn(program, args, { stdio: 'inherit' }), 'exit')
-    return code === 0
-  } catch (error) {
-    console.error(`metallb: the cluster '${cluster.name}' did not start: ${(error as Error).message}`)
-    return false
-  } finally {
-    if (cluster !== kept) await remove(cluster)
-  }
-}
-
-/** Only once: after a signal, its handler and the end of the scenarios both ask for it. */
-function remove(cluster: TestCluster): Promise<void> {
-  if (!removals.has(cluster)) removals.set(cluster, removeCluster(cluster))
-  return removals.get(cluster)!
+  if (cluster.isLikeK3s) await setUp('install_kube_router')
+  if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
+  const files = cluster.scenarios.map(name => `test/cluster/${name}.test.ts`)
+  return runInCluster({
+    cluster,
+    archives: await buildImages(cluster),
+    command: [process.execPath, 'tools/run-tests.ts', 'cluster', ...files],
+    keepsCluster: cluster === kept,
+  })
 }
 
 function explainKept(cluster: TestCluster): void {

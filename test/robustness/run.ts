@@ -4,9 +4,7 @@
  *   node test/robustness/run.ts [--seed N] [--minutes M] [--faults KIND,…] [--cluster] [--dry-run]
  *   node test/robustness/run.ts --check FOLDER [--timeline]
  */
-import { spawn } from 'node:child_process'
 import { randomInt } from 'node:crypto'
-import { once } from 'node:events'
 import { mkdirSync, rmSync } from 'node:fs'
 import { setPriority } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -18,13 +16,8 @@ import { readHistory } from '../framework/guarantees/history.ts'
 import { check } from '../framework/guarantees/index.ts'
 import { report, timeline } from '../framework/guarantees/report.ts'
 import { metallbArchive } from '../framework/kubernetes/setup/images.ts'
-import {
-  type ClusterOptions,
-  onClient,
-  planOf,
-  removeCluster,
-  startCluster,
-} from '../framework/kubernetes/setup/start.ts'
+import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
+import { type ClusterOptions, planOf } from '../framework/kubernetes/setup/start.ts'
 import { type Experiment, HISTORY_FILE, runExperiment } from './experiment.ts'
 import { startLabTestbed } from './testbed/lab.ts'
 
@@ -95,26 +88,14 @@ async function runAndCheck(startTestbed: Experiment['startTestbed']): Promise<vo
   checkFolder(folder)
 }
 
-function onSignal(cleanUp: () => Promise<void>): void {
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => cleanUp().finally(() => process.exit(1)))
-}
-
 function inLab(): Promise<void> {
-  onSignal(() => tearDown(name))
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => tearDown(name).finally(() => process.exit(1)))
   return runAndCheck(record => startLabTestbed(name, scenario.options, record))
 }
 
 /** Runs this program again inside the cluster's network. */
 async function inNewCluster(): Promise<void> {
   const cluster: ClusterOptions = { name, nodes: NODES.length, proxy: 'nftables' }
-  onSignal(() => removeCluster(cluster))
-  try {
-    await startCluster(cluster, [await metallbArchive()])
-    const [program = '', ...enter] = [...onClient(cluster), ...inside(planOf(cluster).nodes[0]!.netns)]
-    const child = spawn(program, [...enter, process.execPath, import.meta.filename, ...args], { stdio: 'inherit' })
-    const [code] = await once(child, 'exit')
-    process.exitCode = code ?? 1
-  } finally {
-    await removeCluster(cluster)
-  }
+  const command = [...inside(planOf(cluster).nodes[0]!.netns), process.execPath, import.meta.filename, ...args]
+  process.exitCode = (await runInCluster({ cluster, archives: [await metallbArchive()], command })) ? 0 : 1
 }

@@ -3,8 +3,6 @@
  *
  *   node test/upstream/run.ts [--cluster NAME] [--shortage-minutes N] [EVENT …]
  */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { appendReport } from '../../tools/test-report.ts'
 import { metallbArchive, upstreamArchive } from '../framework/kubernetes/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
-import { onClient, removeCluster, startCluster } from '../framework/kubernetes/setup/start.ts'
+import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { COMPARED_CLUSTERS, type ComparedCluster } from './clusters.ts'
 import { failuresOf, tableOf, toleratedOf } from './report.ts'
 import type { EventResult } from './results.ts'
@@ -34,11 +32,9 @@ const clusters = chooseClusters()
 
 console.log('metallb: building the images')
 const archives = [await metallbArchive(), await upstreamArchive([NEWEST_UPSTREAM])]
-const interrupt = new AbortController()
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupt.abort())
 for (const { name, events } of clusters)
   for (const event of events) rmSync(join(OUTPUT, name, event), { recursive: true, force: true })
-for (const cluster of clusters) if (!interrupt.signal.aborted) await runOn(cluster)
+for (const cluster of clusters) await runOn(cluster)
 report(clusters.flatMap(({ name, events }) => events.map(event => readResult(name, event))))
 
 function refuse(message: string): never {
@@ -62,17 +58,8 @@ function chooseClusters(): ComparedCluster[] {
 }
 
 async function runOn(cluster: ComparedCluster): Promise<void> {
-  try {
-    await startCluster(cluster, archives)
-    console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.events.join(', ')}`)
-    const script = ['test/upstream/in-cluster.ts', join(OUTPUT, cluster.name), String(shortageMs)]
-    const [program = '', ...args] = [...onClient(cluster), ...HIGH_PRIORITY, process.execPath, ...script]
-    await once(spawn(program, args, { stdio: 'inherit', signal: interrupt.signal }), 'exit')
-  } catch (error) {
-    console.error(`metallb: the cluster '${cluster.name}' failed: ${(error as Error).message}`)
-  } finally {
-    await removeCluster(cluster)
-  }
+  const script = ['test/upstream/in-cluster.ts', join(OUTPUT, cluster.name), String(shortageMs)]
+  await runInCluster({ cluster, archives, command: [...HIGH_PRIORITY, process.execPath, ...script] })
 }
 
 function readResult(cluster: string, event: string): EventResult {
