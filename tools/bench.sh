@@ -5,7 +5,6 @@ source "$(dirname "$0")/needs.sh"
 install_packages
 case ${1:-} in
   all | address-burst | avoid-dead-nodes | bgp-modes | bgp-path | churn | failover | idle-cluster | keep-connections | return-path | start)
-    as_root || stop "this benchmark starts network namespaces: run it as root"
     install_for_lab
     install_debian ping=iputils-ping
     ;;&

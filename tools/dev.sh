@@ -3,7 +3,6 @@
 source "$(dirname "$0")/needs.sh"
 
 prepare_lab() {
-  as_root || stop "this starts a lab in network namespaces: run it as root"
   install_for_lab
   node tools/build.ts --if-stale >/dev/null
 }
@@ -20,6 +19,12 @@ case $1 in
   lint) biome check . "${@:2}" ;;
   format) biome check --write . "${@:2}" ;;
   typecheck) tsc -b && tsc -p tsconfig.all.json "${@:2}" ;;
+  static)
+    biome check .
+    npm run --silent typecheck
+    node tools/generate-crds.ts --check
+    npm run --silent docs -- --build
+    ;;
   generate) generate "${@:2}" ;;
   simulate) exec node test/simulation/run.ts "${@:2}" ;;
   recording)

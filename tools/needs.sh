@@ -2,7 +2,16 @@
 # shellcheck shell=bash
 source "$(dirname "${BASH_SOURCE[0]}")/setup.sh"
 
+install_for_quick() {
+  if as_root && [ "$(uname)" = Linux ]; then
+    install_for_lab
+  else
+    echo "metallb: without Linux and root, the tests that need network namespaces are skipped, and named at the end"
+  fi
+}
+
 install_for_lab() {
+  as_root || stop "this starts network namespaces: run it as root"
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
     ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
@@ -16,16 +25,27 @@ install_for_faults() {
 install_for_long() {
   install_for_cluster
   install_release_tools
-  install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
+  install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
   (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
   (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
+}
+
+install_for_slow() {
+  install_for_long
+  install_for_faults
+  install_debian buildah=buildah qemu-aarch64=qemu-user
+}
+
+install_for_mutation() {
+  install_locked tools/mutation --ignore-scripts
 }
 
 install_for_cluster() {
   as_root || stop "these tests start containers and network namespaces: run them as root"
   install_kubernetes
   install_helm_3
+  install_upstream_files || stop "upstream's manifests and charts could not be fetched: see the message above"
   install_for_lab
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"

@@ -154,6 +154,23 @@ install_upstream() {
   install -m 644 "$(go env GOMODCACHE)/$module@v$1/config/manifests/metallb-native.yaml" "$root"
 }
 
+# The manifests and charts of upstream's releases, from which the tests switch.
+install_upstream_files() {
+  local root="$CACHE/upstream-files" module=go.universe.tf/metallb version source
+  [ ! -d "$root" ] || return 0
+  install_go || return 1
+  echo "metallb: copying upstream's manifests and charts into $root (go mod download)"
+  for version in 0.13.12 0.14.9 0.15.3 0.16.1 0.16.2; do
+    go mod download "$module@v$version" && mkdir -p "$root.new/$version" || return 1
+    source="$(go env GOMODCACHE)/$module@v$version"
+    install -m 644 "$source"/config/manifests/*.yaml "$root.new/$version" || return 1
+    install -m 644 "$source/charts/metallb/values.yaml" "$root.new/$version/chart-values.yaml" || return 1
+    "$CACHE/kubernetes/bin/helm" template metallb "$source/charts/metallb" --namespace metallb-system \
+      >"$root.new/$version/chart-rendered.yaml" || return 1
+  done
+  mv "$root.new" "$root"
+}
+
 # The frr-k8s that deploy/ names, from its source.
 install_frr_k8s() {
   local root="$CACHE/frr-k8s" module=github.com/metallb/frr-k8s version

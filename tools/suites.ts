@@ -9,8 +9,8 @@ const unit = files('src/**/*.test.ts', 'test/{contract,framework,fuzz,robustness
 /** The longest files are those of interop, so they start first. */
 const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts')]
 
-/** These need Helm, Prometheus or actionlint. */
-const withPrograms = files('test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts')
+/** These need Helm, Prometheus, actionlint or upstream's charts. */
+const withPrograms = files('test/contract/{helm*,operator-helm,monitoring,newest-upstream,workflows}.test.ts')
 /** These simulate whole clusters. */
 const simulations = files(
   'test/simulation/cases/*.test.ts',

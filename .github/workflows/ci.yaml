@@ -1,3 +1,4 @@
+# Each part of tools/test/parts.ts is a job of its own.
 name: CI
 
 on:
@@ -6,18 +7,41 @@ on:
   pull_request:
   workflow_call:
     inputs:
-      everything:
-        description: Run every suite and scenario, which takes hours
-        type: boolean
-        default: false
+      tier:
+        description: The tier whose parts run
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  parts:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 10
+    container: node:24-bookworm
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - id: list
+        env:
+          TIER: ${{ inputs.tier || 'ci' }}
+        run: |
+          names=$(node tools/test/main.ts --tier "$TIER" --json)
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: parts
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     container:
       # The tests install Debian's packages, and start network namespaces and containers.
       image: node:24-bookworm
@@ -35,12 +59,15 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo 1024 >/proc/sys/fs/inotify/max_user_instances
-      - if: ${{ !inputs.everything }}
-        run: bash .ci/run
-      - if: inputs.everything
-        run: npm run test:release
-      - if: inputs.everything && always()
+      - env:
+          PART: ${{ matrix.part }}
+        run: npm test -- "$PART"
+      - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: release-tests
-          path: build/release-tests
+          name: logs-${{ strategy.job-index }}
+          path: |
+            build/robustness
+            build/upstream
+            build/mutation/*-survivors.txt
+          if-no-files-found: ignore

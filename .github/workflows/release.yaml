@@ -13,11 +13,12 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yaml
     with:
-      everything: true
+      tier: release
 
   build:
     needs: test
     runs-on: ubuntu-24.04
+    timeout-minutes: 60
     container: node:24-bookworm # the images take their libraries from the Debian that builds them
     defaults:
       run:

@@ -1,4 +1,4 @@
-# Runs `npm run test:release`, so that a test outside CI does not fail for the first time at a release.
+# Runs the release's tests, so that none fails for the first time at a release, and fresh seeds of the random tests.
 # Also runs the mutation tests, which fail where the tests notice too few faults.
 name: Weekly
 
@@ -14,7 +14,7 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yaml
     with:
-      everything: true
+      tier: weekly
 
   mutation:
     runs-on: ubuntu-24.04

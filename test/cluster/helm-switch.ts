@@ -7,7 +7,7 @@ import { VERSION } from '../../tools/manifests/version.ts'
 import { CHART, HELM } from '../framework/deploy/helm.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
 import { HELM_3 } from '../framework/programs.ts'
-import { NEEDS_UPSTREAM, newestUpstream } from '../framework/upstream-files.ts'
+import { newestUpstream } from '../framework/upstream-files.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
 
 const KINDS = [
@@ -140,7 +140,7 @@ export function switchTests(version: string, major: 3 | 4): void {
   }
 
   const title = `Helm ${major} switches from upstream ${version} and back, and keeps objects and mode`
-  test(title, NEEDS_UPSTREAM, async () => {
+  test(title, async () => {
     // No controller runs that could answer the webhooks.
     const lenient = (text: string) => text.replaceAll('failurePolicy: Fail', 'failurePolicy: Ignore')
     await succeeds('install', 'metallb', writeUpstreamChart(join(dir, `upstream-${version}`), version, lenient))

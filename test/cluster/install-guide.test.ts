@@ -5,7 +5,6 @@ import { join, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { dir, emptyCluster, shell } from '../framework/kubernetes/cluster.ts'
 import { commandsOf } from '../framework/kubernetes/installation.ts'
-import { hasUpstream, NEEDS_UPSTREAM } from '../framework/upstream-files.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
 
 const GUIDE = 'docs/guide/install.md'
@@ -31,11 +30,11 @@ describe('the installation guide', () => {
   before(() => {
     symlinkSync(resolve('deploy'), join(directory, 'deploy'))
     symlinkSync(resolve('deploy/all-in-one/metallb-native.yaml'), join(directory, 'metallb-native.yaml'))
-    if (hasUpstream) writeUpstreamChart(join(directory, 'upstream'), '0.16.2')
+    writeUpstreamChart(join(directory, 'upstream'), '0.16.2')
   })
 
   for (const [title, start] of Object.entries(SECTIONS))
-    test(title, start.endsWith(' upstream') ? NEEDS_UPSTREAM : {}, async () => {
+    test(title, async () => {
       const scripts = commandsOf(GUIDE, title)
       assert.ok(scripts.length > 0, 'is not in the guide')
       await emptyCluster()

@@ -12,7 +12,7 @@ import { dir, emptyCluster, globalObjects, kube, NAMESPACE, rolledOut, shell } f
 import { metallbResource } from '../framework/kubernetes/installation.ts'
 import { Load } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
-import { hasUpstream, NEEDS_UPSTREAM, readUpstream } from '../framework/upstream-files.ts'
+import { readUpstream } from '../framework/upstream-files.ts'
 import { inNativeMode, withOurImages, writeUpstreamChart } from './upstream-release.ts'
 
 /** Shell commands for each step. $UPSTREAM_MANIFEST and $UPSTREAM_CHART are upstream's objects with our images. */
@@ -70,10 +70,8 @@ const ENV = {
   UPSTREAM_CHART: join(dir, 'upstream-with-our-images'),
 }
 
-if (hasUpstream) {
-  writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
-  writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.2', inNativeMode)
-}
+writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
+writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.2', inNativeMode)
 
 /** Runs the commands, and waits until the rollout of this tag is complete. */
 async function rollOut(script: string, tag: string): Promise<void> {
@@ -90,23 +88,20 @@ async function rollOut(script: string, tag: string): Promise<void> {
 for (const [tool, commands] of Object.entries(TOOLS))
   describe(`an installation by ${tool}`, () => {
     let load: Load
-    const underLoad = (step: string, script: string, tag: string, options = {}) =>
-      test(`${step} by ${tool} moves no address and fails no request`, options, () =>
-        load.isUndisturbedBy(() => rollOut(script, tag)),
-      )
+    const underLoad = (step: string, script: string, tag: string) =>
+      test(`${step} by ${tool} moves no address and fails no request`, () =>
+        load.isUndisturbedBy(() => rollOut(script, tag)))
 
     before(async () => {
       await emptyCluster()
-      if (!hasUpstream) await rollOut(commands.install, VERSION)
-      else await rollOut(commands.installUpstream, 'upstream')
+      await rollOut(commands.installUpstream, 'upstream')
       load = await Load.start()
     })
 
-    underLoad('the switch from upstream', commands.install, VERSION, NEEDS_UPSTREAM)
+    underLoad('the switch from upstream', commands.install, VERSION)
     underLoad('an upgrade', commands.upgrade, 'next')
     underLoad('a rollback', commands.rollBack, VERSION)
-    if (commands.backToUpstream !== undefined)
-      underLoad('the return to upstream', commands.backToUpstream, 'upstream', NEEDS_UPSTREAM)
+    if (commands.backToUpstream !== undefined) underLoad('the return to upstream', commands.backToUpstream, 'upstream')
 
     test(`the removal by ${tool} leaves nothing behind`, async () => {
       await shell(commands.remove, ENV)

@@ -8,7 +8,7 @@ import { serviceYaml } from '../framework/lab/harness.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { Load } from '../framework/traffic/load.ts'
-import { NEEDS_UPSTREAM, readUpstream } from '../framework/upstream-files.ts'
+import { readUpstream } from '../framework/upstream-files.ts'
 import { withOurImages } from './upstream-release.ts'
 
 const ROUTED = '203.0.113.1'
@@ -27,7 +27,7 @@ async function outputOf(command: string, exitCode: number): Promise<string> {
   return stdout.replace(/\s+/g, ' ')
 }
 
-describe("upstream's manifest with our images", NEEDS_UPSTREAM, () => {
+describe("upstream's manifest with our images", () => {
   let frr: Frr
 
   before(async () => {

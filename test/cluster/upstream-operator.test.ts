@@ -27,14 +27,13 @@ import {
 } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
-import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../framework/upstream-files.ts'
+import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM_OPERATOR, readUpstreamOperator } from '../framework/upstream-files.ts'
 import { serveByBgp } from './modes.ts'
 import { allows } from './network-policies.ts'
 import { keepsRoute } from './route-watch.ts'
 
 const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/guide/operator.md', "Replace upstream's operator")
 
-const read = (file: string) => readUpstream(`operator/${file}`)
 const namesOf = async (kinds: string) =>
   (await kubectl('get', kinds, '-o', 'jsonpath={.items[*].metadata.name}')).split(' ')
 const podOf = async (name: string) => (await kube.get(daemonSets, { namespace, name })).spec.template.spec
@@ -42,7 +41,7 @@ const podOf = async (name: string) => (await kube.get(daemonSets, { namespace, n
 /** Its webhooks come after `meanwhile`, because nothing answers them. */
 async function installOperator(version: string, spec: object, meanwhile: () => Promise<unknown>): Promise<void> {
   await emptyCluster()
-  const manifest = read(`${version}-operator.yaml`)
+  const manifest = readUpstreamOperator(`${version}-operator.yaml`)
   const objects = parseAllDocuments(manifest).map(document => document.toJS())
   const others = objects.filter(object => object?.kind !== 'ValidatingWebhookConfiguration')
   await apply(others.map(object => stringify(object)).join('---\n'))
@@ -73,7 +72,7 @@ async function replaceOperator(workloads: readonly string[]): Promise<void> {
   await rolledOut()
 }
 
-describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_UPSTREAM, () => {
+describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_UPSTREAM_OPERATOR, () => {
   let router: Frr
   let address = ''
 
@@ -81,7 +80,7 @@ describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_U
     const spec = { bgpBackend: 'frr-k8s', speakerConfig: { priorityClassName: 'system-node-critical' } }
     await installOperator('2026-08', spec, async () => {
       const images = /quay.io\/metallb\/(controller|speaker):\S+/g
-      const input = readUpstream(INSTALLED_BY_OPERATOR).replaceAll(images, 'metallb-ts/$1:upstream')
+      const input = readUpstreamOperator(INSTALLED_BY_OPERATOR).replaceAll(images, 'metallb-ts/$1:upstream')
       await must(['kubectl', 'apply', '--server-side', '--field-manager=metallb-operator', '-f', '-'], { input })
       router = await startRouter()
       address = await serveByBgp()
@@ -116,11 +115,13 @@ describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_U
   })
 })
 
-describe("in place of upstream's operator v0.14.2, with FRR", NEEDS_UPSTREAM, () => {
+describe("in place of upstream's operator v0.14.2, with FRR", NEEDS_UPSTREAM_OPERATOR, () => {
   // Its Pods do not start, because the nodes lack their images.
   before(() =>
     installOperator('v0.14.2', {}, () =>
-      must(['kubectl', 'create', '--field-manager=manager', '-f', '-'], { input: read('v0.14.2-installed-frr.yaml') }),
+      must(['kubectl', 'create', '--field-manager=manager', '-f', '-'], {
+        input: readUpstreamOperator('v0.14.2-installed-frr.yaml'),
+      }),
     ),
   )
 

@@ -14,8 +14,8 @@ export function writeUpstreamChart(folder: string, version: string, change = (te
   mkdirSync(join(folder, 'templates'), { recursive: true })
   const chart = { apiVersion: 'v2', name: 'metallb', version, appVersion: `v${version}` }
   writeFileSync(join(folder, 'Chart.yaml'), JSON.stringify(chart))
-  writeFileSync(join(folder, 'values.yaml'), readUpstream(`helm/v${version}-values.json`))
-  writeFileSync(join(folder, 'templates/objects.yaml'), change(readUpstream(`helm/v${version}-rendered.yaml`)))
+  writeFileSync(join(folder, 'values.yaml'), readUpstream('chart-values.yaml', version))
+  writeFileSync(join(folder, 'templates/objects.yaml'), change(readUpstream('chart-rendered.yaml', version)))
   return folder
 }
 

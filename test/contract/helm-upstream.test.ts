@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from '../framework/deploy/helm.ts'
 import { containerOf, type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
-import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../framework/upstream-files.ts'
+import { needsUpstream, readUpstream } from '../framework/upstream-files.ts'
 
 const NATIVE = { frrk8s: { enabled: false }, crds: { enabled: false } }
 const FRR = merged(NATIVE, valueAt('speaker.frr.enabled', true))
@@ -106,7 +106,7 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
 })
 
 // test/cluster/helm-switch.ts shows the same for the chart.
-test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces none", NEEDS_UPSTREAM, () => {
+test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces none", needsUpstream(), () => {
   const templatesIn = (text: string) => {
     const isFrrK8s = ({ metadata, spec }: Manifest) => metadata.name.startsWith('frr-k8s') && spec?.template
     return parseManifests(text)
@@ -115,10 +115,5 @@ test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces
   }
   const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
   assert.equal(ours.length, 2)
-  // The manifest is older than 0.16.2, which differs from it in its images and in one more architecture.
-  const chart = readUpstream(`helm/v${newestUpstream()}-rendered.yaml`)
-  const manifest = readUpstream('metallb-frr-k8s.yaml')
-    .replaceAll(/(\/frr(?:-k8s)?):v?[\d.]+/g, (_, image) => chart.match(`${image}:v?[\\d.]+`)![0])
-    .replace(/( +- )ppc64le\n/, '$&$1riscv64\n')
-  assert.deepEqual(ours, templatesIn(manifest))
+  assert.deepEqual(ours, templatesIn(readUpstream('metallb-frr-k8s.yaml')))
 })

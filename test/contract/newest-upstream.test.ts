@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { parse } from 'yaml'
 import { crds } from '../../src/api/crds.ts'
 import { frrK8sCrds } from '../../src/api/frr-k8s-crds.ts'
 import type { CustomResourceDefinition, Schema } from '../../src/api/schema.ts'
 import { CHART, pathsOf } from '../framework/deploy/helm.ts'
 import { parseManifests } from '../framework/deploy/manifests.ts'
-import { NEEDS_UPSTREAM, newestUpstream, readUpstream } from '../framework/upstream-files.ts'
+import { needsUpstream, readUpstream } from '../framework/upstream-files.ts'
 
 /** Where our schema would drop, refuse or change what upstream's stores. */
 function gaps(path: string, upstream: Schema, ours: Schema | undefined): string[] {
@@ -37,8 +38,8 @@ function schemasOf(definitions: readonly CustomResourceDefinition[]): Map<string
   )
 }
 
-test("our CRDs have every field of upstream's newest release", NEEDS_UPSTREAM, () => {
-  const objects = parseManifests(readUpstream(`helm/v${newestUpstream()}-rendered.yaml`))
+test("our CRDs have every field of upstream's newest release", needsUpstream(), () => {
+  const objects = parseManifests(readUpstream('chart-rendered.yaml'))
   const definitions: unknown[] = objects.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const upstream = schemasOf(definitions as CustomResourceDefinition[])
   const ours = schemasOf([...crds, ...frrK8sCrds])
@@ -47,8 +48,8 @@ test("our CRDs have every field of upstream's newest release", NEEDS_UPSTREAM, (
   assert.deepEqual(found, [])
 })
 
-test("our chart has every value of upstream's newest release", NEEDS_UPSTREAM, () => {
-  const upstream = pathsOf(JSON.parse(readUpstream(`helm/v${newestUpstream()}-values.json`)))
+test("our chart has every value of upstream's newest release", needsUpstream(), () => {
+  const upstream = pathsOf(parse(readUpstream('chart-values.yaml')))
   const ours: string[] = JSON.parse(readFileSync(`${CHART}/files/values.json`, 'utf8'))
   const missing = upstream.filter(path => !ours.some(known => `${path}.`.startsWith(`${known}.`)))
   assert.deepEqual(missing, [])

@@ -40,9 +40,12 @@ export async function imageRoot(): Promise<string> {
   return resolve(UNPACKED, 'rootfs')
 }
 
+export async function configOf(layout: string, image = 'controller') {
+  return JSON.parse(await must(['skopeo', 'inspect', '--config', `oci:${layout}:${image}`])).config
+}
+
 export async function labelOf(image: string, name: string): Promise<string> {
-  const { config } = JSON.parse(await must(['skopeo', 'inspect', '--config', `oci:${IMAGES}:${image}`]))
-  return config.Labels[`org.opencontainers.image.${name}`]
+  return (await configOf(IMAGES, image)).Labels[`org.opencontainers.image.${name}`]
 }
 
 if (import.meta.main) await build()

@@ -6,7 +6,7 @@ import { must, run } from '../../../../src/lab/index.ts'
 import { VERSION } from '../../../../tools/manifests/version.ts'
 import { IMAGES, labelOf, OWN } from '../../deploy/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, upstreamFolder } from '../../programs.ts'
-import { hasUpstream, INSTALLED_BY_OPERATOR, readUpstream } from '../../upstream-files.ts'
+import { hasUpstreamOperator, INSTALLED_BY_OPERATOR, readUpstreamOperator } from '../../upstream-files.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
 import { buildRelease, type Release, UPSTREAM_VERSIONS } from './releases.ts'
 
@@ -121,7 +121,7 @@ export async function setUp(command: string): Promise<void> {
 
 function namesInManifests(repository: string): string[] {
   const text = globSync('deploy/all-in-one/*.yaml').map(file => readFileSync(file, 'utf8'))
-  if (hasUpstream) text.push(readUpstream(INSTALLED_BY_OPERATOR))
+  if (hasUpstreamOperator) text.push(readUpstreamOperator(INSTALLED_BY_OPERATOR))
   return [...new Set(text.join().match(new RegExp(`(?<=image: )\\S+/${repository}:\\S+`, 'g')))]
 }
 

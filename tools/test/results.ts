@@ -1,4 +1,4 @@
-/** Runs parts, and keeps the log and the latest result of each in a folder, so that a run can be resumed. */
+/** Runs parts, and keeps the latest result of each in a folder, so that a run can be resumed. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -11,13 +11,17 @@ export interface Result {
   readonly commit: string
   readonly seconds: number
   readonly tests: TestReport
+  /** The file with its output, if that did not go to the terminal. */
+  readonly log?: string | undefined
 }
 
 export class Results {
   readonly #folder: string
+  readonly #keepsLogs: boolean
 
-  constructor(folder: string) {
+  constructor(folder: string, { keepsLogs }: { readonly keepsLogs: boolean }) {
     this.#folder = folder
+    this.#keepsLogs = keepsLogs
   }
 
   /** Undefined if the part has not run to its end. */
@@ -26,32 +30,29 @@ export class Results {
     return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined
   }
 
-  logOf(part: Part): string {
-    return this.#file(part, 'log')
-  }
-
   forget(part: Part): void {
     for (const ending of ['json', 'reports', 'log']) rmSync(this.#file(part, ending), { force: true })
   }
 
   async run(part: Part, commit: string): Promise<Result> {
     this.forget(part)
-    mkdirSync(dirname(this.logOf(part)), { recursive: true })
-    const log = openSync(this.logOf(part), 'w')
     const reports = resolve(this.#file(part, 'reports'))
+    mkdirSync(dirname(reports), { recursive: true })
+    const log = this.#keepsLogs ? this.#file(part, 'log') : undefined
+    const output = log === undefined ? 'inherit' : openSync(log, 'w')
     const started = performance.now()
-    const child = spawn(part.command, {
-      shell: true,
-      stdio: ['ignore', log, log],
-      env: { ...process.env, CI: 'true', TEST_REPORT: reports },
+    const child = spawn('bash', ['-c', part.command], {
+      stdio: ['ignore', output, output],
+      env: { ...process.env, TEST_REPORT: reports },
     })
     const [code] = await once(child, 'exit')
-    closeSync(log)
+    if (output !== 'inherit') closeSync(output)
     const result = {
       hasPassed: code === 0,
       commit,
       seconds: Math.round((performance.now() - started) / 1000),
       tests: sumOf(readReports(reports)),
+      log,
     }
     writeFileSync(this.#file(part, 'json'), JSON.stringify(result))
     return result

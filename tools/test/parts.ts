@@ -1,0 +1,110 @@
+/** Every part of the tests. `npm test -- NAME`, CI, `npm run test:release` and GitHub's jobs all go by this table. */
+import { commandOf, needOf, RUNNERS, type RunnerName } from './runners.ts'
+
+/** When a part must pass. Each tier includes those before it. */
+export const TIERS = ['commit', 'ci', 'release', 'weekly'] as const
+export type Tier = (typeof TIERS)[number]
+
+/** The runner says what the part needs. The minutes are measured on two cores, without the installation. */
+type Row = readonly [name: string, tier: Tier, minutes: number | undefined, runner: `${RunnerName}${string}`]
+
+const TABLE: readonly Row[] = [
+  ['static', 'ci', undefined, 'static'],
+  ['quick', 'commit', undefined, 'quick'],
+  ['long', 'ci', undefined, 'long'],
+  ['seeds/simulation', 'ci', undefined, 'simulation --seed 1 --runs 100'],
+  ['seeds/returning-node', 'ci', undefined, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
+  ['seeds/missing-secret', 'ci', undefined, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
+  ['seeds/any-fault', 'ci', undefined, 'robustness --seed 102 --minutes 0.6'],
+  ['cluster/main', 'ci', undefined, 'cluster --cluster main'],
+
+  ['debian/12', 'release', undefined, 'debian bookworm'],
+  ['debian/13', 'release', undefined, 'debian trixie'],
+  ['kernel', 'release', undefined, 'kernel'],
+  ['simulation/fixed', 'release', undefined, 'simulation --seed 1000 --runs 1000'],
+  ['robustness/lab', 'release', undefined, 'robustness --seed 7 --minutes 5'],
+  ['robustness/kubernetes', 'release', undefined, 'robustness --seed 7 --minutes 5 --cluster'],
+  ['faults', 'release', undefined, 'faults'],
+  ['slow/bgp-router-returns', 'release', undefined, 'slow test/interop/bgp-router-returns.slow.test.ts'],
+  ['slow/burst', 'release', undefined, 'slow test/e2e/burst.slow.test.ts'],
+  ['slow/console', 'release', undefined, 'slow test/e2e/console.slow.test.ts'],
+  ['slow/dhcp-wire', 'release', undefined, 'slow test/e2e/dhcp-wire.slow.test.ts'],
+  ['slow/dhcp', 'release', undefined, 'slow test/e2e/dhcp.slow.test.ts'],
+  ['slow/diagnose', 'release', undefined, 'slow test/e2e/diagnose.slow.test.ts'],
+  ['slow/dockerfile', 'release', undefined, 'slow test/e2e/dockerfile.slow.test.ts'],
+  ['slow/examples', 'release', undefined, 'slow test/e2e/examples.slow.test.ts'],
+  ['slow/hundred', 'release', undefined, 'slow test/simulation/cases/hundred.slow.test.ts'],
+  ['slow/keep-connections', 'release', undefined, 'slow test/e2e/keep-connections.slow.test.ts'],
+  ['slow/package', 'release', undefined, 'slow test/e2e/package.slow.test.ts'],
+  ['slow/page', 'release', undefined, 'slow test/e2e/page.slow.test.ts'],
+  ['slow/paused-machine', 'release', undefined, 'slow test/e2e/paused-machine.slow.test.ts'],
+  ['slow/prefix-bgp', 'release', undefined, 'slow test/e2e/prefix-bgp.slow.test.ts'],
+  ['slow/prefix', 'release', undefined, 'slow test/e2e/prefix.slow.test.ts'],
+  ['slow/racks', 'release', undefined, 'slow test/e2e/racks.slow.test.ts'],
+  ['slow/release', 'release', undefined, 'slow test/e2e/release.slow.test.ts'],
+  ['slow/status', 'release', undefined, 'slow test/e2e/status.slow.test.ts'],
+  ['slow/wait-for-client', 'release', undefined, 'slow test/e2e/wait-for-client.slow.test.ts'],
+  ['cluster/switch', 'release', undefined, 'cluster --cluster switch'],
+  ['cluster/health', 'release', undefined, 'cluster --cluster health'],
+  ['cluster/iptables', 'release', undefined, 'cluster --cluster iptables'],
+  ['cluster/frr', 'release', undefined, 'cluster --cluster frr'],
+  ['cluster/k3s', 'release', undefined, 'cluster --cluster k3s'],
+  ['cluster/api', 'release', undefined, 'cluster --cluster api'],
+  ['cluster/files', 'release', undefined, 'cluster --cluster files'],
+  ['cluster/quiet', 'release', undefined, 'cluster --cluster quiet'],
+  ['cluster/install', 'release', undefined, 'cluster --cluster install'],
+  ['cluster/operator', 'release', undefined, 'cluster --cluster operator'],
+  ['cluster/keeping', 'release', undefined, 'cluster --cluster keeping'],
+  ['cluster/keeping-ipt', 'release', undefined, 'cluster --cluster keeping-ipt'],
+  ['cluster/servers', 'release', undefined, 'cluster --cluster servers'],
+  ['cluster/workers', 'release', undefined, 'cluster --cluster workers'],
+  ['cluster/pair', 'release', undefined, 'cluster --cluster pair'],
+  ['cluster/firewalls', 'release', undefined, 'cluster --cluster firewalls'],
+  ['cluster/dhcp', 'release', undefined, 'cluster --cluster dhcp'],
+  ['cluster/addresses', 'release', undefined, 'cluster --cluster addresses'],
+  ['cluster/prefix', 'release', undefined, 'cluster --cluster prefix'],
+  ['cluster/diagnose', 'release', undefined, 'cluster --cluster diagnose'],
+  ['cluster/versions', 'release', undefined, 'cluster --cluster versions'],
+  ['cluster/upstream', 'release', undefined, 'cluster --cluster upstream'],
+  ['cluster/access', 'release', undefined, 'cluster --cluster access'],
+  ['cluster/rollout', 'release', undefined, 'cluster --cluster rollout'],
+  ['cluster/open', 'release', undefined, 'cluster --cluster open'],
+  ['cluster/returning', 'release', undefined, 'cluster --cluster returning'],
+  ['cluster/fail-back', 'release', undefined, 'cluster --cluster fail-back'],
+  ['cluster/sharing', 'release', undefined, 'cluster --cluster sharing'],
+  ['cluster/records', 'release', undefined, 'cluster --cluster records'],
+  ['cluster/release', 'release', undefined, 'cluster --cluster release'],
+  ['cluster/modes', 'release', undefined, 'cluster --cluster modes'],
+  ['upstream/workers', 'release', undefined, 'upstream --cluster workers'],
+  ['upstream/three-servers', 'release', undefined, 'upstream --cluster three-servers'],
+  ['upstream/two-nodes', 'release', undefined, 'upstream --cluster two-nodes'],
+  ['upstream/one-node', 'release', undefined, 'upstream --cluster one-node'],
+
+  ['simulation/fresh', 'weekly', undefined, 'simulation --minutes 30'],
+  ['robustness/fresh', 'weekly', undefined, 'robustness --minutes 10'],
+]
+
+export interface Part {
+  readonly name: string
+  readonly tier: Tier
+  /** Undefined if nobody has measured the part yet. */
+  readonly minutes?: number | undefined
+  readonly needs?: string | undefined
+  /** A bash command that installs what it needs. */
+  readonly command: string
+}
+
+export const PARTS: readonly Part[] = TABLE.map(([name, tier, minutes, call]) => {
+  const [runnerName, ...args] = call.split(' ')
+  const runner = RUNNERS[runnerName as RunnerName]
+  return { name, tier, minutes, needs: needOf(runner, args), command: commandOf(runner, args) }
+})
+
+export function partsOf(tier: Tier): Part[] {
+  return PARTS.filter(part => TIERS.indexOf(part.tier) <= TIERS.indexOf(tier))
+}
+
+/** A name is that of a part, or of a group such as `cluster`. */
+export function isNamed(part: Part, name: string): boolean {
+  return part.name === name || part.name.startsWith(`${name}/`)
+}
