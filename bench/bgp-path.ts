@@ -3,14 +3,16 @@
 // are: - the time until the node's route is removed from the router's kernel. Target: 150 ms. - the same time from the
 // node's last BFD packet. 150 ms of it are the detection time, the rest is the router's processing. - the time until
 // the client sent the last request that was lost. Needs root, FRR and BIRD. Run: npm run bench -- bgp-path [RUNS]
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { table } from '../src/adapters/system/terminal.ts'
 import { Host, type Lab, Probe, startLab, waitFor } from '../src/lab/index.ts'
-import { podsReady, podYaml, serviceYaml } from '../test/framework/lab/harness.ts'
+import { podsReady } from '../test/framework/lab/harness.ts'
 import { bgpGuide, birdConfig, frrConfig, prepareRouter } from '../test/framework/routers/bgp-router.ts'
 import { Bird } from '../test/framework/routers/bird.ts'
 import { Frr } from '../test/framework/routers/frr.ts'
+import { podYaml, serviceYaml } from '../test/framework/workloads/index.ts'
 
 const TARGET_MS = 150
 const ADDRESS = '203.0.113.0'

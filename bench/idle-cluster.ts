@@ -4,6 +4,7 @@
 // speakers, and the target is that each of ours has used less CPU time than any of these. Needs root, and the programs
 // that `npm run test:cluster` installs.
 // Run: npm run bench -- idle-cluster [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM]
+
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { resolve } from 'node:path'
@@ -20,8 +21,8 @@ import {
   removeCluster,
   startCluster,
 } from '../test/framework/kubernetes/setup/start.ts'
-import { serviceYaml } from '../test/framework/lab/harness.ts'
 import { until } from '../test/framework/until.ts'
+import { ALL_BY_LAYER_2, poolYaml, serviceYaml, workloadYaml } from '../test/framework/workloads/index.ts'
 import { difference, memoryOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
@@ -39,24 +40,10 @@ const MINUTE_MS = 60_000
 const SLOW_MS = 600_000
 const count = Number(given.services)
 
-const CONFIGURATION = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [10.200.0.0/18] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----
-apiVersion: apps/v1
-kind: DaemonSet
-metadata: { name: web }
-spec:
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec: { containers: [{ name: web, image: '${BUSYBOX_IMAGE}' }] }`
+const CONFIGURATION =
+  poolYaml('lan', '10.200.0.0/18') +
+  ALL_BY_LAYER_2 +
+  workloadYaml('DaemonSet', 'web', { containers: [{ name: 'web', image: BUSYBOX_IMAGE }] })
 
 const kubectlCommand = (args: string) => [...onClient(CLUSTER), 'kubectl', ...args.split(' ')]
 const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input, timeoutMs: SLOW_MS })

@@ -1,5 +1,4 @@
 /** The processes of one run: controller and three speakers, ours or upstream's, and a router for BGP. */
-
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,8 +1,8 @@
 /** The lab of a case: a Pod on every node, a Service for each address, and the load balancer. */
-
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../../test/framework/lab/commands.ts'
+import { layer2Yaml, podYaml } from '../../test/framework/workloads/index.ts'
 import type { Balancer } from './balancer.ts'
 import { type Case, isKeepalived } from './cases.ts'
 import { Keepalived } from './keepalived.ts'
@@ -67,25 +67,7 @@ function speakersOf(lab: Lab): Balancer {
 }
 
 function manifestOf({ plan }: Lab): string {
-  const pods = plan.nodes.map(
-    ({ name }) => `---
-apiVersion: v1
-kind: Pod
-metadata: { name: web-${name}, namespace: default, labels: { app: web } }
-spec: { nodeName: ${name}, containers: [{ name: web, image: lab/web, ports: [{ containerPort: 8080 }] }] }
-`,
-  )
-  return `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [${POOL}] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
-spec: { ipAddressPools: [lan] }
-${pods.join('')}`
+  return layer2Yaml('lan', POOL) + plan.nodes.map(({ name }) => podYaml(`web-${name}`, 'web', name)).join('')
 }
 
 async function createServices({ kube }: Lab, one: Case, addresses: readonly string[]): Promise<void> {

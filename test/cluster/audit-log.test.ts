@@ -14,13 +14,12 @@ import {
   rolledOut,
   setPort,
   setServiceType,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
-import { install, LAYER_2, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { install, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
+import { LAYER_2, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { Audit } from './audit.ts'
 
 const ACCOUNTS: readonly Account[] = ['controller', 'speaker', 'operator', 'return-path']

@@ -3,16 +3,7 @@ import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { boundMs } from '../framework/guarantees/bounds.ts'
-import {
-  addressesOf,
-  apply,
-  configure,
-  emptyCluster,
-  kubectl,
-  node,
-  setPort,
-  webServers,
-} from '../framework/kubernetes/cluster.ts'
+import { addressesOf, apply, configure, emptyCluster, kubectl, node, setPort } from '../framework/kubernetes/cluster.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { onAllMachines } from '../framework/kubernetes/machine.ts'
 import { setFrozen } from '../framework/kubernetes/setup/cgroups.ts'
@@ -20,6 +11,7 @@ import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
+import { runsScript, WEB_CONTAINER, workloadYaml } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, serviceOn, startDualStackRouter } from './dual-stack.ts'
 
 /** HTTP/2 pings alone would need 15 to 45 s. */
@@ -31,10 +23,7 @@ const HAS_OTHER_SERVERS = JSON.parse(process.env.TEST_CLUSTER!).servers > 1
 /** Answers TCP and UDP with the name of its node. */
 const SERVER = `net.createServer(socket => socket.on('error', () => {}).end(process.env.NODE)).listen(8080);
 const udp = dgram.createSocket('udp6', (_, from) => udp.send(process.env.NODE, from.port, from.address)).bind(8080)`
-const PODS = webServers('named').replace(
-  /image: .*\n( +)command: .*/,
-  `image: docker.io/metallb-ts/speaker:next\n$1command: [node, -e, ${JSON.stringify(SERVER)}]`,
-)
+const PODS = workloadYaml('DaemonSet', 'named', { containers: [{ ...WEB_CONTAINER, ...runsScript(SERVER) }] })
 const PORTS =
   'ports: [{ name: tcp, port: 80, targetPort: 8080 }, { name: udp, protocol: UDP, port: 80, targetPort: 8080 }]'
 const serviceIn = (pool: 'lan' | 'bgp', at: number) =>

@@ -17,11 +17,9 @@ import {
   rolledOut,
   shell,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
-import { LAYER_2 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { until } from '../framework/until.ts'
+import { LAYER_2, layer2Yaml, peerYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { assertLacks, readFromBundle, takeBundle } from './bundle.ts'
 
 const NET_RAW = 1n << 13n
@@ -32,18 +30,8 @@ const PASSWORD = 'planted-bgp-password'
 const HANG_ON_SIGUSR2 = "NODE_OPTIONS=--import=data:text/javascript,process.on('SIGUSR2',()=>{for(;;);})"
 
 /** Tools that deploy objects keep a copy of each in an annotation. */
-const PEER = `
-apiVersion: metallb.io/v1beta1
-kind: BFDProfile
-metadata: { name: fast, namespace: ${NAMESPACE} }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata:
-  name: tor
-  namespace: ${NAMESPACE}
-  annotations: { kapp.k14s.io/original: '{"spec": {"password": "${PASSWORD}"}}' }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1, password: ${PASSWORD} }`
+const COPY = `annotations: { kapp.k14s.io/original: '{"spec": {"password": "${PASSWORD}"}}' }`
+const PEER = resourceYaml('BFDProfile', 'fast') + peerYaml('tor', '192.168.10.1', `password: ${PASSWORD}`, COPY)
 
 const podOf = async (daemon: string) => (await podsOf(daemon))[0]!.metadata.name
 const runScript = async (daemon: string, script: string) =>
@@ -93,7 +81,7 @@ describe('the Pods', () => {
   })
 
   test('the controller serves the admission webhooks', async () => {
-    const wrong = LAYER_2.replace(/addresses: .*\]/, 'addresses: [192.0.2.300/32]')
+    const wrong = layer2Yaml('lan', '192.0.2.300/32')
     await assert.rejects(apply(wrong), /admission webhook .* denied the request: .*192\.0\.2\.300/)
   })
 

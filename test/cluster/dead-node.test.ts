@@ -22,11 +22,11 @@ import {
   rolledOut,
   setPort,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { webServers } from '../framework/workloads/index.ts'
 import { nodeOfActiveController } from './active-controller.ts'
 import {
   DUAL_STACK_POOLS,

@@ -19,11 +19,11 @@ import {
   rolledOut,
   router,
   shell,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { webServers } from '../framework/workloads/index.ts'
 import { Audit } from './audit.ts'
 
 const WITHOUT_DHCP = releaseAt('910fd07')

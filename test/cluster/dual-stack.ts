@@ -1,60 +1,26 @@
 /** Pools with IPv4 and IPv6 for layer 2 and for BGP, and a router that has a session with BFD to each node. */
-
 import { SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
-import { addressesOf, client, NAMESPACE, node, owner, plan, router } from '../framework/kubernetes/cluster.ts'
+import { addressesOf, client, node, owner, plan, router } from '../framework/kubernetes/cluster.ts'
 import { startRouter } from '../framework/kubernetes/installation.ts'
 import { sysctl } from '../framework/lab/commands.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
+import { bgpYaml, fromPool, layer2Yaml, peerYaml, resourceYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 /** Long enough for a busy machine. */
 const BFD_MS = 400
 
 export const NODES = plan.nodes.map(({ name }) => name)
 
-export const DUAL_STACK_POOLS = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { addresses: [${SERVICE_RANGE}, '${SERVICE_RANGE6}'] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { ipAddressPools: [lan] }
----
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: bgp, namespace: ${NAMESPACE} }
-spec: { addresses: [203.0.113.0/24, '2001:db8:113::/120'], autoAssign: false }
----
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: bgp, namespace: ${NAMESPACE} }
-spec: { ipAddressPools: [bgp] }
----
-apiVersion: metallb.io/v1beta1
-kind: BFDProfile
-metadata: { name: fast, namespace: ${NAMESPACE} }
-spec: { receiveInterval: ${BFD_MS}, transmitInterval: ${BFD_MS}, detectMultiplier: 3 }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: tor, namespace: ${NAMESPACE} }
-spec:
-  myASN: 64512
-  peerASN: 64513
-  peerAddress: ${plan.router.address}
-  holdTime: 9s
-  password: secret
-  dualStackAddressFamily: true
-  bfdProfile: fast
----`
+export const DUAL_STACK_POOLS = [
+  layer2Yaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]),
+  bgpYaml('bgp', ['203.0.113.0/24', '2001:db8:113::/120'], 'autoAssign: false'),
+  resourceYaml('BFDProfile', 'fast', { receiveInterval: BFD_MS, transmitInterval: BFD_MS, detectMultiplier: 3 }),
+  peerYaml('tor', router.address, 'holdTime: 9s, password: secret, dualStackAddressFamily: true, bfdProfile: fast'),
+].join('')
 
 export function dualStackService(name: string, app: string, pool: 'lan' | 'bgp', policy = 'Cluster'): string {
-  const yaml = serviceYaml(name, app, `ipFamilyPolicy: RequireDualStack, externalTrafficPolicy: ${policy}`)
-  return yaml.replace(`name: ${name}`, `name: ${name}, annotations: { metallb.io/address-pool: ${pool} }`)
+  return serviceYaml(name, app, `ipFamilyPolicy: RequireDualStack, externalTrafficPolicy: ${policy}`, fromPool(pool))
 }
 
 /** With so many, each of three nodes has an address. */

@@ -18,11 +18,10 @@ import {
   podsOf,
   reach,
   rolledOut,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
-import { installedByOperator, LAYER_2, metallbResource } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { installedByOperator, metallbResource } from '../framework/kubernetes/installation.ts'
 import { until } from '../framework/until.ts'
+import { LAYER_2, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { helmOf } from './helm-switch.ts'
 
 const METRICS_PORT = 9120

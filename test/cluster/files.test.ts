@@ -10,7 +10,8 @@ import type { KubeObject, ResourceType } from '../../src/core/object.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { captureOutput } from '../../src/testing/captured-output.ts'
 import { apply, configure, dir, kube, kubectl, NAMESPACE, rolledOut } from '../framework/kubernetes/cluster.ts'
-import { install, LAYER_2 } from '../framework/kubernetes/installation.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import { LAYER_2 } from '../framework/workloads/index.ts'
 import { NAMESPACES, NODE_LABELS, seededObjects } from './seeded-files.ts'
 
 const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : Array.from({ length: 60 }, (_, index) => index + 1)

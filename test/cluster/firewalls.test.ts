@@ -15,14 +15,14 @@ import {
   reach,
   rolledOut,
   setPort,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { MACHINES, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
-import { clientBehindRouter, echoServers, OpenConnections } from '../framework/traffic/connections/index.ts'
+import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
+import { echoServers, webServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 import { FIREWALL_COMMANDS, withFirewalls } from './firewalls.ts'
 

@@ -19,7 +19,6 @@ import {
   setServiceType,
   shell,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import {
   hasRoutes,
@@ -29,10 +28,10 @@ import {
   restartSpeakerUnready,
   startRouter,
 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { BFD_MS, BGP_GUIDE, linkLocalOn } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
+import { bgpYaml, peerYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 const USERS = { name: 'mine', namespace: NAMESPACE }
 const TOR = '192.168.10.1'
@@ -40,27 +39,12 @@ const TOR = '192.168.10.1'
 /**
  * A second link to the router without addresses, a Service with an IPv6 address, and a VRF, which needs no device here.
  */
-const FURTHER = `
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: cable, namespace: ${NAMESPACE} }
-spec: { myASN: 64512, peerASN: 64513, interface: uplink }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: red, namespace: ${NAMESPACE} }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: ${TOR}, vrf: red }
----
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: six, namespace: ${NAMESPACE} }
-spec: { addresses: ["2001:db8:7::7/128"] }
----
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: six, namespace: ${NAMESPACE} }
-spec: { ipAddressPools: [six] }
----${serviceYaml('six', 'web', 'ipFamilies: [IPv6], ipFamilyPolicy: SingleStack')}`
+const FURTHER = [
+  resourceYaml('BGPPeer', 'cable', 'myASN: 64512, peerASN: 64513, interface: uplink'),
+  peerYaml('red', TOR, 'vrf: red'),
+  bgpYaml('six', '2001:db8:7::7/128'),
+  serviceYaml('six', 'web', 'ipFamilies: [IPv6], ipFamilyPolicy: SingleStack'),
+].join('')
 /** For the other end of that link. */
 const CABLE = `router bgp 64513
  neighbor node1 interface remote-as 64512
@@ -70,11 +54,8 @@ const CABLE = `router bgp 64513
  exit-address-family
 `
 
-const GATEWAYS = `
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: gateways, namespace: ${NAMESPACE}, annotations: { metallb.io/peer-from: default-gateways } }
-spec: { myASN: 64512, dynamicASN: external }`
+const FROM_GATEWAYS = 'annotations: { metallb.io/peer-from: default-gateways }'
+const GATEWAYS = resourceYaml('BGPPeer', 'gateways', 'myASN: 64512, dynamicASN: external', FROM_GATEWAYS)
 const NODE = plan.nodes[0]!
 const OVER_IPV6 = ` neighbor ${NODE.address6} remote-as 64512
  address-family ipv6 unicast

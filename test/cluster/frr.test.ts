@@ -15,7 +15,6 @@ import {
   setServiceType,
   shell,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import {
   hasRoutes,
@@ -24,10 +23,10 @@ import {
   restartSpeakerUnready,
   startRouter,
 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { assertLacks, takeBundle } from './bundle.ts'
 
 const KEY = 'planted-key'

@@ -12,10 +12,8 @@ import {
   owner,
   reach,
   router,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install, restartSpeaker } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { Radvd } from '../framework/routers/radvd.ts'
 import {
   followingPoolYaml,
@@ -25,6 +23,7 @@ import {
   timeToAnswer,
   underLoad,
 } from '../framework/traffic/prefix-load.ts'
+import { gracefulServers, serviceYaml } from '../framework/workloads/index.ts'
 
 const SERVICES = {
   six: 'ipFamilies: [IPv6]',
@@ -52,8 +51,8 @@ describe('an IPv6 prefix that changes', () => {
     await ignoreAdvertisements(client)
     await radvd.advertise([prefixOf(1)])
     const services = Object.entries(SERVICES).map(([name, spec]) => serviceYaml(name, 'web', spec))
-    await configure(followingPoolYaml('10m') + webServers('web') + services.join(''))
-    await kubectl('rollout', 'status', '--namespace=default', 'daemonset/web')
+    await configure(followingPoolYaml('10m') + gracefulServers('web', 2) + services.join(''))
+    await kubectl('rollout', 'status', '--namespace=default', 'deployment/web')
     first = await Promise.all(NAMES.map(addressesOf))
     for (const address of first.flat()) await reach(address)
   })

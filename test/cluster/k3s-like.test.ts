@@ -14,12 +14,11 @@ import {
   rolledOut,
   router,
   setPort,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { Load, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 const diagnose = (service: string, ...args: string[]) =>
   metallbctl('diagnose', 'service', `default/${service}`, ...args)

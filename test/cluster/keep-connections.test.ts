@@ -21,21 +21,18 @@ import {
 import { answersHealthy, reboot, speakerLog } from '../framework/kubernetes/daemons.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
-import {
-  clientBehindRouter,
-  echoServers,
-  OpenConnections,
-  repeatResolution,
-} from '../framework/traffic/connections/index.ts'
+import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
+import { ECHO_CONTAINER, echoServers, workloadYaml } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 
 const RETURN_PATH = /metallb\.js return-path/
 
 /** These Pods keep serving while they terminate. */
-const LINGERING = echoServers('lingering')
-  .replace('terminationGracePeriodSeconds: 0', 'terminationGracePeriodSeconds: 300')
-  .replace('resources:', 'lifecycle: { preStop: { sleep: { seconds: 300 } } }\n          resources:')
+const LINGERING = workloadYaml('DaemonSet', 'lingering', {
+  terminationGracePeriodSeconds: 300,
+  containers: [{ ...ECHO_CONTAINER, lifecycle: { preStop: { sleep: { seconds: 300 } } } }],
+})
 
 async function ctl(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await metallbctl(...args)

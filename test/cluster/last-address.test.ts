@@ -17,28 +17,18 @@ import {
   reach,
   rolledOut,
   shell,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { applyRelease, commandsOf, restartSpeaker } from '../framework/kubernetes/installation.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { until } from '../framework/until.ts'
+import { poolYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 const LAN = '192.168.10.200-192.168.10.209'
 const SPARE = '192.168.10.220-192.168.10.229'
 const FIRST = { shop: '192.168.10.201', mail: '192.168.10.202' }
 
-const pool = (name: string, range: string, autoAssign = true) => `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: ${name}, namespace: ${NAMESPACE} }
-spec: { addresses: [${range}], autoAssign: ${autoAssign} }
----`
-const ADVERTISEMENT = `
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: all, namespace: ${NAMESPACE} }
----`
+const pool = (name: string, range: string, autoAssign = true) => poolYaml(name, range, `autoAssign: ${autoAssign}`)
+const ADVERTISEMENT = resourceYaml('L2Advertisement', 'all')
 
 const read = (name: string) => kube.get(services, { namespace: 'default', name })
 const remove = (...names: string[]) => kubectl('delete', 'service', '--namespace=default', ...names)

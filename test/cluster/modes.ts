@@ -1,18 +1,10 @@
 /** What the scenarios that change the BGP mode have in common. */
 import { daemonSets } from '../../src/api/index.ts'
-import {
-  addressesOf,
-  configure,
-  kube,
-  NAMESPACE,
-  plan,
-  rolledOut,
-  webServers,
-} from '../framework/kubernetes/cluster.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { addressesOf, configure, kube, NAMESPACE, plan, rolledOut } from '../framework/kubernetes/cluster.ts'
 import { bgpGuide } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 export type Mode = 'native' | 'frr' | 'frr-k8s'
 

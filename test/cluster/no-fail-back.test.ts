@@ -6,16 +6,11 @@ import { OWNER_ANNOTATION } from '../../src/core/service.ts'
 import type { Host } from '../../src/lab/index.ts'
 import { addressesOf, configure, kube, kubectl, metallbctl, plan, rolledOut } from '../framework/kubernetes/cluster.ts'
 import { reboot } from '../framework/kubernetes/daemons.ts'
-import { applyComponent, install, LAYER_2 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
-import {
-  clientBehindRouter,
-  echoServers,
-  OpenConnections,
-  repeatResolution,
-} from '../framework/traffic/connections/index.ts'
+import { applyComponent, install } from '../framework/kubernetes/installation.ts'
+import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { echoServers, LAYER_2, serviceYaml } from '../framework/workloads/index.ts'
 
 /** With so many, each of three nodes has an address. */
 const SERVICES = ['a', 'b', 'c', 'd', 'e', 'f']

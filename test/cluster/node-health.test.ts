@@ -28,6 +28,7 @@ import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
 import { noRequestFails } from '../framework/traffic/requests.ts'
 import { until } from '../framework/until.ts'
+import { gracefulServers } from '../framework/workloads/index.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
@@ -37,36 +38,6 @@ import {
   serviceOn,
   startDualStackRouter,
 } from './dual-stack.ts'
-
-/**
- * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because
- * the listen queue of busybox's server overflows on a busy machine.
- */
-function deployment(app: string, replicas: number): string {
-  return `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: ${app} }
-spec:
-  replicas: ${replicas}
-  selector: { matchLabels: { app: ${app} } }
-  template:
-    metadata: { labels: { app: ${app} } }
-    spec:
-      terminationGracePeriodSeconds: 5
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }
-      containers:
-        - name: web
-          image: docker.io/metallb-ts/speaker:next
-          command: [node, -e, "http.createServer((_, response) => response.end('ok')).listen(8080)"]
-          resources: { requests: { cpu: 400m } }
-          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
-          lifecycle: { preStop: { sleep: { seconds: 4 } } }
----`
-}
 
 const SERVICES = [
   ...ON_LAN.map(name => dualStackService(name, 'web', 'lan')),
@@ -125,7 +96,7 @@ describe('the health of nodes', () => {
     try {
       await install('native')
       frr = await startDualStackRouter()
-      await configure(DUAL_STACK_POOLS + deployment('web', 2))
+      await configure(DUAL_STACK_POOLS + gracefulServers('web', 2))
       for (const service of SERVICES) await apply(service)
       await webIsRolledOut()
     } finally {

@@ -7,12 +7,12 @@ import { addressesOf, client, configure, kubectl, plan, rolledOut, signalOn } fr
 import { install } from '../framework/kubernetes/installation.ts'
 import {
   clientBehindRouter,
-  echoServers,
   OpenConnections,
   type Repetition,
   repeatResolution,
 } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
+import { echoServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
 
 const SPEAKER = /metallb\.js speaker/

@@ -18,10 +18,9 @@ import {
   reach,
   rolledOut,
   shell,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
-import { commandsOf, install, LAYER_2 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { commandsOf, install } from '../framework/kubernetes/installation.ts'
+import { LAYER_2, serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 const ACCOUNT = `system:serviceaccount:${NAMESPACE}:metallbctl`
 const PROBE = '?service=default/web'

@@ -14,13 +14,13 @@ import {
   plan,
   reach,
   router,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { clientBehindRouter } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
+import { webServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 
 const CURL = { refused: 7, timeout: 28 }

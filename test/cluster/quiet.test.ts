@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { addressesOf, apply, configure, kubectl, reach, webServers } from '../framework/kubernetes/cluster.ts'
-import { install, LAYER_2 } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { addressesOf, apply, configure, kubectl, reach } from '../framework/kubernetes/cluster.ts'
+import { install } from '../framework/kubernetes/installation.ts'
+import { LAYER_2, serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 const QUIET_MS = 15 * 60_000
 

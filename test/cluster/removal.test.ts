@@ -6,10 +6,10 @@ import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../src/core/object.ts'
 import { must } from '../../src/lab/index.ts'
 import { addressesOf, apply, configure, emptyCluster, globalObjects, kubectl } from '../framework/kubernetes/cluster.ts'
-import { LAYER_2, metallbResource } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
+import { metallbResource } from '../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import { until } from '../framework/until.ts'
+import { LAYER_2, serviceYaml } from '../framework/workloads/index.ts'
 
 const CONFIGURATION = `${LAYER_2}\n${BGP_GUIDE}`
 

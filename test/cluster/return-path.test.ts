@@ -1,5 +1,4 @@
 /** The return path beside kube-proxy, in a cluster with an asymmetric path. */
-
 import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { after, before, describe, test } from 'node:test'
@@ -17,13 +16,13 @@ import {
   reach,
   rolledOut,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { sh } from '../framework/lab/commands.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { until } from '../framework/until.ts'
+import { fromPool, peerYaml, poolYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { addSecondNetwork, enableFirewall, removeSecondNetwork } from './second-network.ts'
 
 /** Prints everything that the return path may change. kube-proxy writes its own tables at any time. */
@@ -39,32 +38,21 @@ const SERVICES = {
 const CILIUM_RULE = '-m mark --mark 0xa00/0xfffffeff -j ACCEPT'
 const ALL = Object.values(SERVICES).flat()
 
-const resource = (kind: string, name: string, spec: string): string => `
-apiVersion: metallb.io/${kind === 'BGPPeer' ? 'v1beta2' : 'v1beta1'}
-kind: ${kind}
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { ${spec} }
----`
-
 const announce = (pool: string, node: string): string =>
-  resource(
+  resourceYaml(
     'L2Advertisement',
     pool,
     `ipAddressPools: [${pool}], nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`,
   )
 
-const serviceWithPool = ([name, ips]: [string, string[]]): string => `
-${resource('IPAddressPool', name, `addresses: ${JSON.stringify(ips.map(ip => `${ip}-${ip}`))}`)}
-apiVersion: v1
-kind: Service
-metadata: { name: ${name}, annotations: { metallb.io/address-pool: ${name} } }
-spec:
-  type: LoadBalancer
-  selector: { app: web }
-  ports: [{ port: 80, targetPort: 8080 }]
-  ipFamilyPolicy: ${ips.length === 2 ? 'RequireDualStack' : 'SingleStack'}
-  externalTrafficPolicy: ${name === 'local' ? 'Local' : 'Cluster'}
----`
+function serviceWithPool([name, ips]: [string, string[]]): string {
+  const spec = {
+    ipFamilyPolicy: ips.length === 2 ? 'RequireDualStack' : 'SingleStack',
+    externalTrafficPolicy: name === 'local' ? 'Local' : 'Cluster',
+  }
+  const ranges = ips.map(ip => `${ip}-${ip}`)
+  return poolYaml(name, ranges) + serviceYaml(name, 'web', spec, fromPool(name))
+}
 
 const MANIFEST = [
   webServers('web', { 'kubernetes.io/hostname': 'node2' }),
@@ -72,8 +60,8 @@ const MANIFEST = [
   ...Object.entries(SERVICES).map(serviceWithPool),
   announce('cluster', 'node1'),
   announce('local', 'node2'),
-  resource('BGPPeer', 'edge', 'myASN: 64512, peerASN: 64513, peerAddress: 172.16.0.1'),
-  resource('BGPAdvertisement', 'routed', 'ipAddressPools: [routed]'),
+  peerYaml('edge', '172.16.0.1'),
+  resourceYaml('BGPAdvertisement', 'routed', 'ipAddressPools: [routed]'),
 ].join('')
 
 const BIRD_CONFIG = buildBirdConfig({

@@ -1,5 +1,4 @@
 /** A node returns with stalled watches, and a node gets another address without a reboot. */
-
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,15 +14,15 @@ import {
   router,
   setPort,
   signalOn,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { startAgain } from '../framework/kubernetes/setup/node.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { arp, serviceYaml } from '../framework/lab/harness.ts'
+import { arp } from '../framework/lab/harness.ts'
 import { claimsDuring } from '../framework/traffic/arp-claims.ts'
 import { answersAlone, Load } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 /** TCP retransmits after 13 s, and then after 26 s. */
 const LINK_DOWN_MS = 15_000

@@ -9,41 +9,24 @@ import {
   configure,
   kubectl,
   metallbctl,
-  NAMESPACE,
   owner,
   plan,
   podsOf,
   reach,
   rolledOut,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { speakerLog, startKubeProxy, stopKubeProxy } from '../framework/kubernetes/daemons.ts'
 import { install, startRouter } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { noRequestFails } from '../framework/traffic/requests.ts'
 import { until } from '../framework/until.ts'
+import { passwordYaml, peerYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
 
-const SECRET = `
-apiVersion: v1
-kind: Secret
-metadata: { name: second-password, namespace: ${NAMESPACE} }
-type: kubernetes.io/basic-auth
-stringData: { password: secret }
----`
+const SECRET = passwordYaml('second-password', 'secret')
 
 /** The same router, at its IPv6 address. */
-const SECOND_PEER = `
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: second, namespace: ${NAMESPACE} }
-spec:
-  myASN: 64512
-  peerASN: 64513
-  peerAddress: '${plan.router.address6}'
-  passwordSecret: { name: second-password }
----`
+const SECOND_PEER = peerYaml('second', plan.router.address6, 'passwordSecret: { name: second-password }')
 
 const SECOND_SESSIONS = plan.nodes.map(
   ({ address6 }) => ` neighbor ${address6} remote-as 64512

@@ -7,7 +7,6 @@
  *
  * 172.16.N.H has the IPv6 address fd00:16:N::H.
  */
-
 import { Host, must, netnsOf, type Plan } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
 

@@ -1,38 +1,19 @@
 /** The sequences that the webhook names for a change of two objects work, and the router loses no route. */
-
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import {
-  addressesOf,
-  apply,
-  configure,
-  dir,
-  kubectl,
-  NAMESPACE,
-  plan,
-  router,
-  shell,
-  webServers,
-} from '../framework/kubernetes/cluster.ts'
+import { addressesOf, apply, configure, dir, kubectl, plan, router, shell } from '../framework/kubernetes/cluster.ts'
 import { commandsOf, install } from '../framework/kubernetes/installation.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { buildBirdConfig } from '../framework/routers/bird-config.ts'
 import { until } from '../framework/until.ts'
+import { poolYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 
-const ours = (kind: string, name: string, spec: string, version = 'v1beta1') => `
-apiVersion: metallb.io/${version}
-kind: ${kind}
-metadata: { name: ${name}, namespace: ${NAMESPACE} }
-spec: { ${spec} }
----`
-const pool = (name: string, addresses: string) => ours('IPAddressPool', name, `addresses: [${addresses}]`)
 /** Only the second announces the pool `spare`, so deleting it would withdraw a route. */
 const advertisements = (localPref: number, pools = 'lan') =>
-  ours('BGPAdvertisement', 'first', `localPref: ${localPref}, ipAddressPools: [${pools}]`) +
-  ours('BGPAdvertisement', 'second', `localPref: ${localPref}, ipAddressPools: [${pools}, spare]`)
+  resourceYaml('BGPAdvertisement', 'first', `localPref: ${localPref}, ipAddressPools: [${pools}]`) +
+  resourceYaml('BGPAdvertisement', 'second', `localPref: ${localPref}, ipAddressPools: [${pools}, spare]`)
 
 const ADDRESSES = { low: '203.0.113.0', high: '203.0.113.1', other: '203.0.113.8' }
 
@@ -59,8 +40,8 @@ const dryRun = (yaml: string) => shell('kubectl apply --server-side --dry-run=se
 before(async () => {
   await install('native')
   await bird.start()
-  const peer = ours('BGPPeer', 'tor', `myASN: 64512, peerASN: 64512, peerAddress: ${plan.router.address}`, 'v1beta2')
-  await configure(pool('lan', '203.0.113.0/31') + pool('spare', '203.0.113.8/29') + advertisements(120) + peer)
+  const peer = resourceYaml('BGPPeer', 'tor', `myASN: 64512, peerASN: 64512, peerAddress: ${plan.router.address}`)
+  await configure(poolYaml('lan', '203.0.113.0/31') + poolYaml('spare', '203.0.113.8/29') + advertisements(120) + peer)
   await apply(webServers('web'))
   for (const name of Object.keys(ADDRESSES)) {
     await apply(serviceYaml(name, 'web'))
@@ -71,7 +52,7 @@ before(async () => {
 after(() => bird.stop())
 
 test('a pool is split', async () => {
-  const files = { 'lan.yaml': pool('lan', '203.0.113.0/32'), 'apps.yaml': pool('apps', '203.0.113.1/32') }
+  const files = { 'lan.yaml': poolYaml('lan', '203.0.113.0/32'), 'apps.yaml': poolYaml('apps', '203.0.113.1/32') }
   await assert.rejects(dryRun(Object.values(files).join('')), /2\. delete lan; 3\. .* apply apps, and after it lan /)
   await follow('docs/guide/pools.md', 'Splitting a pool', {
     ...files,

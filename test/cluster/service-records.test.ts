@@ -19,9 +19,9 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { applyRelease, commandsOf, restartSpeaker } from '../framework/kubernetes/installation.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { Load, SERVICES } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml } from '../framework/workloads/index.ts'
 
 const RELEASE = releaseAt('6a136a20')
 

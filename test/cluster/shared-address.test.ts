@@ -14,15 +14,14 @@ import {
   node,
   plan,
   shell,
-  webServers,
 } from '../framework/kubernetes/cluster.ts'
 import { install, startRouter } from '../framework/kubernetes/installation.ts'
-import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { WEB_CONTAINER, webServers, workloadYaml } from '../framework/workloads/index.ts'
 
 const RELEASE = releaseAt('6a136a20')
 const GUIDE = readFileSync('docs/guide/shared-address.md', 'utf8')
@@ -31,23 +30,18 @@ const ON_LINK = SERVICE_RANGE.split(/[-/]/)[0]!
 const ROUTED = '203.0.113.1'
 
 /** It speaks HTTP, and serves for a moment after its Pod is deleted. */
-const MAIL_SERVER = `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: mail }
-spec:
-  selector: { matchLabels: { app: mail } }
-  template:
-    metadata: { labels: { app: mail } }
-    spec:
-      nodeSelector: { kubernetes.io/hostname: node3 }
-      terminationGracePeriodSeconds: 8
-      containers:
-        - name: mail
-          image: ${BUSYBOX_IMAGE}
-          command: [httpd, -f, -p, '2525', -h, /www]
-          resources: { requests: { cpu: 200m } }
-          env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]`
+const MAIL_SERVER = workloadYaml('Deployment', 'mail', {
+  nodeSelector: { 'kubernetes.io/hostname': 'node3' },
+  terminationGracePeriodSeconds: 8,
+  containers: [
+    {
+      ...WEB_CONTAINER,
+      name: 'mail',
+      command: ['httpd', '-f', '-p', '2525', '-h', '/www'],
+      resources: { requests: { cpu: '200m' } },
+    },
+  ],
+})
 
 const inDefault = (...args: string[]) => kubectl(...args, '--namespace=default')
 

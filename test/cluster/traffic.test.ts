@@ -15,11 +15,11 @@ import {
   shell,
 } from '../framework/kubernetes/cluster.ts'
 import { installAsReadmeSays, startRouter } from '../framework/kubernetes/installation.ts'
-import { POOL_SIX, serviceYaml } from '../framework/lab/harness.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { Load, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
+import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 import { nodeOfActiveController } from './active-controller.ts'
 
 const ROUTED = '203.0.113.1'

@@ -18,16 +18,11 @@ import {
   rolledOut,
   shell,
 } from '../framework/kubernetes/cluster.ts'
-import {
-  commandsOf,
-  installedByOperator,
-  LAYER_2,
-  metallbResource,
-  startRouter,
-} from '../framework/kubernetes/installation.ts'
+import { commandsOf, installedByOperator, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'
 import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM_OPERATOR, readUpstreamOperator } from '../framework/upstream-files.ts'
+import { LAYER_2 } from '../framework/workloads/index.ts'
 import { serveByBgp } from './modes.ts'
 import { allows } from './network-policies.ts'
 import { keepsRoute } from './route-watch.ts'

@@ -6,15 +6,11 @@ import { after, before, describe, test } from 'node:test'
 import { pods, type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, nodeCommand, startLab, waitFor } from '../../src/lab/index.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
+import { poolYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const COUNT = 1000
-const POOL = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: wide, namespace: metallb-system }
-spec: { addresses: [10.99.0.0/21] }
-`
+const POOL = poolYaml('wide', '10.99.0.0/21')
 
 describe('allocation', { skip }, () => {
   let lab: Lab

@@ -5,9 +5,10 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { BFD_MS, BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PREFIX = '203.0.113.0/32'

@@ -1,5 +1,4 @@
 /** BGP unnumbered over a direct link between each node and a router with FRR. */
-
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'

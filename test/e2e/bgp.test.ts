@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { answers, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, frrConfig, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']

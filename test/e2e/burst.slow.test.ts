@@ -5,7 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { endpointSlices, nodes, services } from '../../src/api/index.ts'
 import { EXCLUDE_LABEL } from '../../src/core/service.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { layer2Yaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { layer2Yaml } from '../framework/workloads/index.ts'
 
 const SERVICES = 3000
 const NODES = 500

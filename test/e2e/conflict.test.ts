@@ -4,7 +4,8 @@ import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { POOL_SIX, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const CLAIMANT = fileURLToPath(new URL('claimant.ts', import.meta.url))

@@ -4,10 +4,11 @@ import { after, before, describe, test } from 'node:test'
 import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
 import { type Lab, run, serveRequests, startLab } from '../../src/lab/index.ts'
 import { eventually } from '../framework/eventually.ts'
-import { serveDemo, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 import { accessibilityFaults, go, layoutFaults, NARROW, type Opened, openConsole, WIDE } from './browser.ts'
 
 describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD) ?? false }, () => {
@@ -134,11 +135,7 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await open('#cluster')
     // They would refuse it before anybody sees it.
     await lab.kubectl(['delete', 'validatingwebhookconfiguration', '--all'])
-    await lab.apply(`
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: twice, namespace: metallb-system }
-spec: { addresses: [${address}/32] }`)
+    await lab.apply(poolYaml('twice', `${address}/32`))
     await see('.problem', /configuration is not valid.*twice.*overlaps/)
     await lab.kubectl(['delete', '-n', 'metallb-system', 'ipaddresspool', 'twice'])
     await see('.part:not(.fail)', /Configuration\s*valid/)

@@ -3,9 +3,10 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type DHCPLeaseResource, dhcpLeases, events, services } from '../../src/api/index.ts'
 import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 import { KEA } from '../framework/programs.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 import { DhcpServer, lan, type ServerKind, type ServerSettings } from './dhcp-server.ts'
 
 export function whyNoDhcpLab(): string | undefined {
@@ -13,19 +14,8 @@ export function whyNoDhcpLab(): string | undefined {
 }
 
 export function dhcpPoolYaml([first, last]: ServerSettings['range'], annotations = ''): string {
-  return `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata:
-  name: lan
-  namespace: metallb-system
-  annotations: { metallb.io/dhcp-interface: eth0, ${annotations} }
-spec: { addresses: [${lan(first)}-${lan(last)}] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----`
+  const metadata = `annotations: { metallb.io/dhcp-interface: eth0, ${annotations} }`
+  return poolYaml('lan', `${lan(first)}-${lan(last)}`, '', metadata) + ALL_BY_LAYER_2
 }
 
 interface Cluster extends Pick<Lab, 'kube' | 'router'> {

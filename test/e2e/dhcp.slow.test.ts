@@ -1,5 +1,4 @@
 /** Addresses from Debian's dnsmasq and Kea, while servers, nodes and the API server fail. */
-
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, type TestContext, test } from 'node:test'
@@ -8,7 +7,8 @@ import { services } from '../../src/api/index.ts'
 import { run, waitFor } from '../../src/lab/index.ts'
 import { METALLBCTL } from '../faults/scene.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { isAnswered, serviceYaml } from '../framework/lab/harness.ts'
+import { isAnswered } from '../framework/lab/harness.ts'
+import { serviceYaml } from '../framework/workloads/index.ts'
 import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
 import { lan, SERVERS, type ServerKind, type ServerSettings } from './dhcp-server.ts'
 
@@ -257,9 +257,10 @@ describe('other trouble', { skip }, () => {
   test('Services that share an address have one lease, which lasts as long as one of them', async t => {
     const scene = await sceneWith(t, 'dnsmasq')
     const sharing = (name: string, port: number) =>
-      serviceYaml(name, 'web')
-        .replace(`name: ${name}`, `name: ${name}, annotations: { metallb.io/allow-shared-ip: key }`)
-        .replace('port: 80', `port: ${port}`)
+      serviceYaml(name, 'web', '', 'annotations: { metallb.io/allow-shared-ip: key }').replace(
+        'port: 80',
+        `port: ${port}`,
+      )
     await scene.lab.apply(sharing('a', 80) + sharing('b', 81))
     const { a, b } = await scene.served(2)
     assert.equal(a, b)

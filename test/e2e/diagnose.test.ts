@@ -12,6 +12,7 @@ import { eventually } from '../framework/eventually.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { peerYaml } from '../framework/workloads/index.ts'
 
 describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene
@@ -70,14 +71,9 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
 
   test('a bundle has no password, and gives the same verdict without the cluster', async t => {
     const password = 'correct-horse-battery'
-    t.after(
-      await scene.create(`
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: spare, namespace: metallb-system, annotations: { example.com/copy: former-password } }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${password},
-  nodeSelectors: [{ matchLabels: { rack: z } }] }`),
-    )
+    const spec = `password: ${password}, nodeSelectors: [{ matchLabels: { rack: z } }]`
+    const copy = 'annotations: { example.com/copy: former-password }'
+    t.after(await scene.create(peerYaml('spare', '192.168.10.2', spec, copy)))
     t.after(await scene.service('orphan', 'nothing'))
     await hasAddress(scene, 'orphan')
     const live = await askOnce(scene, ['service', 'default/orphan'], {

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { isAnswered, podsReady, podYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { podYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? whyNotInstalled(BIRD) ?? false
 const ADDRESS = '203.0.113.1'

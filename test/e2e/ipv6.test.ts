@@ -1,25 +1,16 @@
 /** IPv6 Services by layer 2: NDP, traffic, dual-stack and failover. */
-
 import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, longestGap, Probe, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { answers, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { answers, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
-const CONFIG = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: ["${SERVICE_RANGE}", "${SERVICE_RANGE6}"] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----`
+const CONFIG = poolYaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]) + ALL_BY_LAYER_2
 
 describe('IPv6 by layer 2', { skip }, () => {
   let lab: Lab

@@ -1,30 +1,17 @@
 /** Nodes that keep connections, without speakers: the router's routes move the addresses. node4 has the Pod. */
-
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
 import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 export const ADDRESSES = ['203.0.113.1', '2001:db8:113::1'] as const
 export const COUNT = 10
 export const TABLE = 'metallb-keep-connections'
 
-const OBJECTS = `
-apiVersion: v1
-kind: Service
-metadata: { name: web, namespace: default }
-spec:
-  type: LoadBalancer
-  ipFamilyPolicy: RequireDualStack
-  selector: { app: web }
-  ports: [{ port: 80, targetPort: 8080 }]
----
-apiVersion: v1
-kind: Pod
-metadata: { name: web, namespace: default, labels: { app: web } }
-spec: { nodeName: node4, containers: [{ name: web, image: lab/web, ports: [{ containerPort: 8080 }] }] }`
+const OBJECTS = serviceYaml('web', 'web', 'ipFamilyPolicy: RequireDualStack') + podYaml('web', 'web', 'node4')
 
 export const urlOf = (address: string): string => `http://${address.includes(':') ? `[${address}]` : address}`
 

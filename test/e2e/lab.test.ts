@@ -6,7 +6,8 @@ import { existsSync } from 'node:fs'
 import { after, before, describe, test } from 'node:test'
 import { endpointSlices, nodes, services } from '../../src/api/kubernetes/index.ts'
 import { isRunning, type Lab, labDirectory, readState, run, startLab, tearDown, waitFor } from '../../src/lab/index.ts'
-import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { answers, arp, isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']

@@ -1,5 +1,4 @@
 /** Layer 2 with selected interfaces that fail, with `--hold-down`, and with the commands that move addresses. */
-
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { BACK_ENDS, DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'

@@ -1,39 +1,37 @@
 /** Prometheus scrapes a lab: each fault fires its alerts and no others, and each panel shows what is the case. */
-
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { PANELS, RULES } from '../framework/deploy/monitoring.ts'
 import { eventually } from '../framework/eventually.ts'
 import { sh, sysctl } from '../framework/lab/commands.ts'
-import { arp, POOL_SIX, serveDemo, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { layer2Yaml, POOL_SIX, poolYaml, resourceYaml, serviceYaml } from '../framework/workloads/index.ts'
 import { Prometheus } from './prometheus.ts'
 import { failProxyCheck } from './proxy-health.ts'
 
 const skip = whyNoLab() ?? whyNotInstalled('prometheus', 'openssl', BIRD) ?? false
 
-const poolYaml = (name: string, addresses: string) => `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { addresses: [${addresses}], autoAssign: false }
----`
 const serviceAt = (name: string, address: string, app = 'web') => serviceYaml(name, app, `loadBalancerIP: ${address}`)
 
-const MISTAKES = `${poolYaml('mistakes', '192.168.10.1/32, 198.18.0.200/29')}
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: mistakes, namespace: metallb-system }
-spec: { ipAddressPools: [mistakes], nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: node2 } }] }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: nowhere, namespace: metallb-system }
-spec: { myASN: 1, peerASN: 2, peerAddress: 192.168.10.1, nodeSelectors: [{ matchLabels: { rack: none } }] }
----${serviceAt('gateway', '192.168.10.1', 'none')}${serviceAt('dark', '198.18.0.200')}`
+const MISTAKES = [
+  poolYaml('mistakes', ['192.168.10.1/32', '198.18.0.200/29'], 'autoAssign: false'),
+  resourceYaml('L2Advertisement', 'mistakes', {
+    ipAddressPools: ['mistakes'],
+    nodeSelectors: [{ matchLabels: { 'kubernetes.io/hostname': 'node2' } }],
+  }),
+  resourceYaml('BGPPeer', 'nowhere', {
+    myASN: 1,
+    peerASN: 2,
+    peerAddress: '192.168.10.1',
+    nodeSelectors: [{ matchLabels: { rack: 'none' } }],
+  }),
+  serviceAt('gateway', '192.168.10.1', 'none'),
+  serviceAt('dark', '198.18.0.200'),
+].join('')
 
 /** With detection times of more than 10 s, so that a busy machine makes no session flap. */
 const patient = (config: string) =>
@@ -160,7 +158,7 @@ describe('alerts and dashboards', { skip }, () => {
           .map((name, index) => serviceAt(name, `198.51.100.1${index}`, 'none'))
           .join(''),
       )
-    await lab.apply(POOL_SIX.replaceAll('six', 'small').replace(/"fd00.*"/, '198.51.100.10-198.51.100.19'))
+    await lab.apply(layer2Yaml('small', '198.51.100.10-198.51.100.19'))
     await fill(8)
     const above75 = { MetalLBAddressPoolUsage75Percent: /75 % .* small/ }
     await fires(above75)
@@ -181,7 +179,7 @@ describe('alerts and dashboards', { skip }, () => {
       'Why Services are pending': /^default\/far \w+$/,
       'Firing alerts': 'MetalLBServicePending warning 1',
     })
-    await lab.apply(poolYaml('silent', '192.0.2.0/24'))
+    await lab.apply(poolYaml('silent', '192.0.2.0/24', 'autoAssign: false'))
     await fires({ MetalLBServiceNotAnnounced: /default\/far/ })
     await shows({
       'Why Services are not announced': 'default/far bgp notAdvertised 2, default/far layer2 notAdvertised 2',
@@ -275,7 +273,7 @@ describe('alerts and dashboards', { skip }, () => {
 
   test('the configuration is invalid, and then the controller starts with it', async () => {
     await kubectl('delete', 'validatingwebhookconfiguration', '--all') // the webhooks would refuse the pool
-    await lab.apply(poolYaml('twice', `${address}/32`))
+    await lab.apply(poolYaml('twice', `${address}/32`, 'autoAssign: false'))
     const stale = { MetalLBStaleConfig: /^(controller|speaker-node\d) / }
     await shows({ Configuration: 'controller 0, speaker-node1 0, speaker-node2 0' })
     await fires(stale)

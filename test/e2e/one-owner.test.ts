@@ -3,43 +3,20 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, nodes } from '../../src/api/index.ts'
 import { inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, arp, isAnswered, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { addressOf, arp, isAnswered, whyNoLab } from '../framework/lab/harness.ts'
+import { passwordYaml, peerYaml, podYaml, poolYaml, resourceYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const NAMESPACE = 'metallb-system'
-const POOL = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { addresses: [192.168.10.200-192.168.10.209] }
----`
+const only = (node: string) => `{ matchLabels: { kubernetes.io/hostname: ${node} } }`
+const POOL = poolYaml('lan', '192.168.10.200-192.168.10.209')
 /** A peer of node2 only, so that only its speaker needs the Secret. */
-const PEER = `
-apiVersion: v1
-kind: Secret
-metadata: { name: tor-password, namespace: ${NAMESPACE} }
-type: kubernetes.io/basic-auth
-stringData: { password: not-a-real-one }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: tor, namespace: ${NAMESPACE} }
-spec:
-  myASN: 64512
-  peerASN: 64513
-  peerAddress: 192.168.10.1
-  passwordSecret: { name: tor-password }
-  nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: node2 } }]
----`
+const PEER =
+  passwordYaml('tor-password', 'not-a-real-one') +
+  peerYaml('tor', '192.168.10.1', `passwordSecret: { name: tor-password }, nodeSelectors: [${only('node2')}]`)
 /** Time until a speaker detects by pings and keepalives that it has lost the API server. */
 const OUTAGE_DETECTED_MS = 120_000
-const advertisement = (selector: string) => `
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { nodeSelectors: [${selector}] }
----`
-const only = (node: string) => `{ matchLabels: { kubernetes.io/hostname: ${node} } }`
+const advertisement = (selector: string) => resourceYaml('L2Advertisement', 'lan', `nodeSelectors: [${selector}]`)
 
 describe('exactly one node answers', { skip }, () => {
   let lab: Lab

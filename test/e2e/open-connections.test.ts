@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
-import { layer2Yaml, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const MANIFEST = [
   layer2Yaml('lan', `${SERVICE_RANGE}", "${SERVICE_RANGE6}`),

@@ -1,5 +1,4 @@
 /** Pools contain the addresses of the gateway (.1), of the client (.2) and a floating address of a node (.3). */
-
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { after, before, describe, test } from 'node:test'
@@ -14,7 +13,8 @@ import {
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const namespace = 'metallb-system'
 const NODES = ['node1', 'node2']

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { resourceYaml } from '../framework/workloads/index.ts'
 import { accessibilityFaults, go, launchBrowser, layoutFaults, NARROW, openPage, WIDE } from './browser.ts'
 import { type GeneratedCluster, LARGE, SIZES, serviceObjects } from './generated-cluster.ts'
 import { type GeneratedConsole, serveGenerated } from './generated-console.ts'
@@ -21,11 +22,7 @@ function placesOf({ services, down }: GeneratedCluster): string[] {
 }
 
 /** It takes the advertisement from one pool. */
-const CHANGE = `
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
-spec: { ipAddressPools: [public] }`
+const CHANGE = resourceYaml('L2Advertisement', 'lan', 'ipAddressPools: [public]')
 
 for (const [size, cluster] of Object.entries(SIZES))
   describe(`the page with ${size}`, { skip: whyNotInstalled('chromium') ?? false }, () => {

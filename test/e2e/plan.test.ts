@@ -8,21 +8,10 @@ import { after, before, describe, test } from 'node:test'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import type { ServiceJson } from '../../src/apps/cli/plan.ts'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
-
-const pool = (range: string) => `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [${range}] }
----`
-const ADVERTISEMENT = `
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----`
 
 describe('metallbctl plan', { skip }, () => {
   let lab: Lab
@@ -66,7 +55,7 @@ describe('metallbctl plan', { skip }, () => {
 
   test('the plan is correct for a new configuration, for new Services, and for a changed pool', async () => {
     const local = serviceYaml('api', 'api', 'externalTrafficPolicy: Local')
-    const objects = `${pool('192.168.10.200-192.168.10.201')}${ADVERTISEMENT}`
+    const objects = poolYaml('lan', '192.168.10.200-192.168.10.201') + ALL_BY_LAYER_2
     await lab.apply(serviceYaml('web', 'web'))
     const first = plan(objects)
     await lab.apply(objects)
@@ -88,7 +77,7 @@ describe('metallbctl plan', { skip }, () => {
       ['node2'],
     )
     await matchesCluster(second)
-    const moved = pool('192.168.10.201-192.168.10.203')
+    const moved = poolYaml('lan', '192.168.10.201-192.168.10.203')
     const third = plan(moved)
     await lab.apply(moved)
     assert.ok(third.every(({ addresses }) => addresses.length === 1))

@@ -1,5 +1,4 @@
 /** A pool that follows the prefix of its link, announced by BGP alone to a router with FRR. */
-
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { eventually } from '../framework/eventually.ts'
@@ -7,6 +6,7 @@ import { sysctl } from '../framework/lab/commands.ts'
 import { whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { prefixOf, timeToAnswer, underLoad } from '../framework/traffic/prefix-load.ts'
+import { peerYaml, resourceYaml } from '../framework/workloads/index.ts'
 import { PrefixScene, skip } from './prefix-scene.ts'
 
 const ROUTER = `router bgp 64513
@@ -19,18 +19,8 @@ const ROUTER = `router bgp 64513
   neighbor nodes activate
  exit-address-family
 `
-const advertisement = (length: number) => `
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: lan, namespace: metallb-system }
-spec: { aggregationLengthV6: ${length} }
----`
-const PEER = `
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: router, namespace: metallb-system }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 'fd00:192:168:10::1' }
----`
+const advertisement = (length: number) => resourceYaml('BGPAdvertisement', 'lan', { aggregationLengthV6: length })
+const PEER = peerYaml('router', 'fd00:192:168:10::1')
 
 test('the routes follow the prefix, and open connections go on', { skip: skip || (whyNoFrr() ?? false) }, async t => {
   const scene = await PrefixScene.start('prefix-bgp', 3)

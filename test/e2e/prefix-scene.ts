@@ -4,11 +4,12 @@ import { events, ipAddressPools, services } from '../../src/api/index.ts'
 import { type Lab, ownerOf, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { type Advertised, UNIQUE_LOCAL } from '../../src/testing/link-prefix.ts'
 import { eventually } from '../framework/eventually.ts'
-import { podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { RADVD } from '../framework/programs.ts'
 import { Radvd } from '../framework/routers/radvd.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { followingPoolYaml, ignoreAdvertisements, prefixOf, renumbered } from '../framework/traffic/prefix-load.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 export const skip = whyNoLab() ?? whyNotInstalled(RADVD) ?? false
 

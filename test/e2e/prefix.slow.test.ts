@@ -10,9 +10,10 @@ import { advertisementOf } from '../../src/testing/link-prefix.ts'
 import { eventually } from '../framework/eventually.ts'
 import { buildRelease, needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
 import { linkLocalOf, Radvd } from '../framework/routers/radvd.ts'
-import { PREFIX_CLIENT, prefixOf, timeToAnswer, underLoad } from '../framework/traffic/prefix-load.ts'
+import { prefixOf, timeToAnswer, underLoad } from '../framework/traffic/prefix-load.ts'
 import { PrefixScene, skip } from './prefix-scene.ts'
 
+const SEND_FRAME = [process.execPath, `${import.meta.dirname}/send-frame.ts`]
 const NODES = ['node1', 'node2', 'node3']
 const ALL_NODES_MAC = '33:33:00:00:00:01'
 const FALSE_PREFIX = '2001:db8:bad::/64'
@@ -91,7 +92,7 @@ describe('an IPv6 prefix that changes', { skip }, () => {
         // A node that still checks the router's last change would solicit for that reason.
         await waitFor(() => staysTheSame(solicitations), 'the nodes to stop soliciting', 60_000)
         const before = await solicitations()
-        await lab.client.exec([...PREFIX_CLIENT, 'advertise', mac, Buffer.from(frame).toString('hex')])
+        await lab.client.exec([...SEND_FRAME, mac, Buffer.from(frame).toString('hex')])
         await waitFor(async () => (await solicitations()) >= before + hearers, 'the nodes to ask the router', 60_000)
       }
       await waitFor(() => staysTheSame(solicitations), 'the nodes to stop soliciting', 60_000)

@@ -13,6 +13,7 @@ import { BFD_MS, linkLocalOn, prepareRouter, serveWeb, whyNoFrr } from '../frame
 import { Frr } from '../framework/routers/frr.ts'
 import { FrrPod } from '../framework/routers/frr-pod.ts'
 import { linkLocalOf } from '../framework/routers/radvd.ts'
+import { poolYaml, resourceYaml } from '../framework/workloads/index.ts'
 import { gatewayAt, Racks } from './racks.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
@@ -20,17 +21,11 @@ const NAMESPACE = 'metallb-system'
 const ADDRESS = '203.0.113.7'
 const DETECTION_MS = 3 * BFD_MS
 const [, GUIDE = ''] = /```yaml\n([\s\S]*?)```/.exec(readFileSync('docs/guide/racks.md', 'utf8')) ?? []
-const CONFIGURATION = `${GUIDE.replaceAll('Interval: 300', `Interval: ${BFD_MS}`)}---
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: routed, namespace: ${NAMESPACE} }
-spec: { addresses: [${ADDRESS}/32] }
----
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: routed, namespace: ${NAMESPACE} }
-spec: { peers: [tor] }
----`
+const CONFIGURATION = [
+  `${GUIDE.replaceAll('Interval: 300', `Interval: ${BFD_MS}`)}---`,
+  poolYaml('routed', `${ADDRESS}/32`),
+  resourceYaml('BGPAdvertisement', 'routed', 'peers: [tor]'),
+].join('')
 const FIRST = ['a1 node1', 'a2 node1', 'b1 node2', 'b2 node2']
 const ALL = [...FIRST, 'b1 node3', 'b2 node3']
 

@@ -3,23 +3,16 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { DEMO_MANIFEST, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { fromPool, peerYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
-const FROM_SILENT = 'annotations: { metallb.io/address-pool: silent }'
 const skip = whyNoLab() ?? false
 const EXCLUDE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 /** A pool without an advertisement, with a Service that uses it, and a BGP peer that never connects. */
-const MORE = `---
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: silent, namespace: metallb-system }
-spec: { addresses: [203.0.113.0/28], autoAssign: false }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: tor, namespace: metallb-system }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1 }
----${serviceYaml('quiet', 'web').replace('name: quiet', `name: quiet, ${FROM_SILENT}`)}`
+const MORE =
+  poolYaml('silent', '203.0.113.0/28', 'autoAssign: false') +
+  peerYaml('tor', '192.168.10.1') +
+  serviceYaml('quiet', 'web', '', fromPool('silent'))
 
 interface Row {
   readonly node: string

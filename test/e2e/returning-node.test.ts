@@ -1,12 +1,12 @@
 /** A node that was cut off, or whose address has changed, claims no address of another node. */
-
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { pods, services } from '../../src/api/index.ts'
 import { type Lab, must, SERVICE_RANGE, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { arp, layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { arp, whyNoLab } from '../framework/lab/harness.ts'
 import { claimsDuring } from '../framework/traffic/arp-claims.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const POOL = layer2Yaml('lan', SERVICE_RANGE)
 /** With so many, each node has an address. */

@@ -5,22 +5,13 @@ import { after, before, describe, test } from 'node:test'
 import { ipAddressPools } from '../../src/api/index.ts'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Host, type Lab, measureFailover, startLab, waitFor } from '../../src/lab/index.ts'
-import { answers, arp, isAnswered, podsReady, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { answers, arp, isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
 
-const POOL = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [192.168.10.200-192.168.10.219] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
-spec: { ipAddressPools: [lan] }
----`
+const POOL = layer2Yaml('lan', '192.168.10.200-192.168.10.219')
 
 const BAD_POOL = {
   apiVersion: 'metallb.io/v1beta1',

@@ -1,5 +1,4 @@
 /** `metallbctl status` and `get` with real speakers, a real router, and the permissions that the guide lists. */
-
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,10 +8,11 @@ import { after, before, describe, test } from 'node:test'
 import { type Lab, run, waitFor } from '../../src/lab/index.ts'
 import { eventually } from '../framework/eventually.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { layer2Yaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
 import { METALLBCTL, startScene } from '../framework/lab/status-scene.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { layer2Yaml, serviceYaml } from '../framework/workloads/index.ts'
 import { failProxyCheck } from './proxy-health.ts'
 
 const WEB = '192.168.10.200'

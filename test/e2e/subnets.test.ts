@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, must, programFile, startLab } from '../../src/lab/index.ts'
 import { eventually } from '../framework/eventually.ts'
-import { layer2Yaml, podYaml, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const ADDRESSES = [200, 201, 202, 203].map(host => `198.51.100.${host}`)
 

@@ -6,7 +6,8 @@ import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { services } from '../../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, measureFailover, Probe, startLab, waitFor } from '../../src/lab/index.ts'
-import { arp, POOL_SIX, serviceYaml, whyNoLab } from '../framework/lab/harness.ts'
+import { arp, whyNoLab } from '../framework/lab/harness.ts'
+import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 import type { RequestStatistics } from './neighbor-requests.ts'
 
 const skip = whyNoLab() ?? false

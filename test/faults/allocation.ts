@@ -1,20 +1,10 @@
 /** Services that get no address. */
+import { poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 import type { Fault } from './fault.ts'
 import { atOnce, isRefused } from './symptoms.ts'
 
-const annotated = (name: string, annotations: string, spec = '') => `
-apiVersion: v1
-kind: Service
-metadata: { name: ${name}, annotations: { ${annotations} } }
-spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }]${spec && `, ${spec}`} }
----`
-
-const pool = (name: string, spec: string) => `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { ${spec} }
----`
+const annotated = (name: string, annotations: string, spec = '') =>
+  serviceYaml(name, 'web', spec, `annotations: { ${annotations} }`)
 
 export const ALLOCATION: readonly Fault[] = [
   {
@@ -76,7 +66,7 @@ export const ALLOCATION: readonly Fault[] = [
     shows: isRefused,
     provoke: scene =>
       scene.create(
-        pool('tiny', 'addresses: [192.168.10.240/32], autoAssign: false') +
+        poolYaml('tiny', '192.168.10.240/32', 'autoAssign: false') +
           annotated('first', 'metallb.io/address-pool: tiny') +
           annotated('late', 'metallb.io/address-pool: tiny'),
       ),
@@ -90,7 +80,7 @@ export const ALLOCATION: readonly Fault[] = [
     shows: isRefused,
     provoke: scene =>
       scene.create(
-        pool('theirs', 'addresses: [192.168.10.241/32], serviceAllocation: { namespaces: [shop] }') +
+        poolYaml('theirs', '192.168.10.241/32', 'serviceAllocation: { namespaces: [shop] }') +
           annotated('stranger', 'metallb.io/address-pool: theirs'),
       ),
     service: 'stranger',

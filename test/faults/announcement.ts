@@ -1,5 +1,6 @@
 /** Services with an address that no node announces, or that several do. */
 import type { Fault } from './fault.ts'
+import { poolWithService } from './objects.ts'
 import { all, type LabScene, type Scene } from './scene.ts'
 import { arpAnswers, hasAddress, twoOwners } from './symptoms.ts'
 
@@ -12,18 +13,6 @@ const advertise = (scene: Scene, spec: object) =>
   scene.patch('l2advertisement lan -n metallb-system', { spec }, { spec: nothingOf(spec) })
 
 const nothingOf = (spec: object) => Object.fromEntries(Object.keys(spec).map(name => [name, null]))
-
-const quietPool = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: quiet, namespace: metallb-system }
-spec: { addresses: [192.168.10.242/32], autoAssign: false }
----
-apiVersion: v1
-kind: Service
-metadata: { name: quiet, annotations: { metallb.io/address-pool: quiet } }
-spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
----`
 
 const unready = { status: { conditions: [{ type: 'Ready', status: 'False', reason: 'ContainersNotReady' }] } }
 
@@ -63,7 +52,7 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
   {
     name: 'nothing advertises the pool',
     shows: hasAddress,
-    provoke: scene => scene.create(quietPool),
+    provoke: scene => scene.create(poolWithService('quiet', '192.168.10.242/32')),
     service: 'quiet',
     phase: 'announcement',
     says: /no L2Advertisement/,

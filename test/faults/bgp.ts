@@ -1,4 +1,5 @@
 /** Addresses whose routes no router gets. */
+import { bgpYaml, fromPool, serviceYaml } from '../framework/workloads/index.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
 import { bfdSessionsUp, hasAddress, inTurn, routerShows, sessionsUp } from './symptoms.ts'
@@ -13,25 +14,9 @@ const peer = (scene: Scene, spec: Record<string, unknown>, before: Record<string
 
 const routed = { service: 'routed', phase: 'bgp-advertise' } as const
 
-const DUAL_STACK = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: both, namespace: metallb-system }
-spec: { addresses: [203.0.113.16/28, "2001:db8:4::/120"], autoAssign: false }
----
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: both, namespace: metallb-system }
-spec: { ipAddressPools: [both] }
----
-apiVersion: v1
-kind: Service
-metadata: { name: both, namespace: default, annotations: { metallb.io/address-pool: both } }
-spec:
-  type: LoadBalancer
-  ipFamilyPolicy: RequireDualStack
-  selector: { app: web }
-  ports: [{ port: 80, targetPort: 8080 }]`
+const DUAL_STACK =
+  bgpYaml('both', ['203.0.113.16/28', '2001:db8:4::/120'], 'autoAssign: false') +
+  serviceYaml('both', 'web', 'ipFamilyPolicy: RequireDualStack', fromPool('both'))
 
 const BFD_PROFILE = 'bfdprofile slow -n metallb-system'
 

@@ -1,26 +1,11 @@
 /** Pods that do not answer. */
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 import type { Fault } from './fault.ts'
+import { service } from './objects.ts'
 import { all, type LabScene } from './scene.ts'
 import { arpAnswers } from './symptoms.ts'
 
-const pod = (name: string, node: string) => `
-apiVersion: v1
-kind: Pod
-metadata: { name: ${name}, labels: { app: ${name} } }
-spec: { nodeName: ${node}, containers: [{ name: web, image: lab/web, ports: [{ containerPort: 8080 }] }] }
----`
-
-const service = (name: string, ports: string, app = 'web') => `
-apiVersion: v1
-kind: Service
-metadata: { name: ${name} }
-spec: { type: LoadBalancer, selector: { app: ${app} }, ports: [${ports}] }
----`
-
-const writtenByHand = (
-  name: string,
-  address: string,
-) => `${service(name, '{ port: 80, targetPort: 8080 }').replace('selector: { app: web }, ', '')}
+const writtenByHand = (name: string, address: string) => `${service(name, { selector: undefined })}
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice
 metadata: { name: ${name}-1, labels: { kubernetes.io/service-name: ${name} } }
@@ -35,7 +20,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
   {
     name: 'nobody listens on the target port',
     shows: arpAnswers(1),
-    provoke: scene => scene.create(service('wrong-port', '{ port: 80, targetPort: 9999 }')),
+    provoke: scene => scene.create(service('wrong-port', { ports: [{ port: 80, targetPort: 9999 }] })),
     service: 'wrong-port',
     phase: 'endpoints',
     says: /port 9999.*accepts no connection.*connection refused/,
@@ -44,7 +29,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
   {
     name: 'no Pod has the named port',
     shows: arpAnswers(1),
-    provoke: scene => scene.create(service('portless', '{ port: 80, targetPort: http }')),
+    provoke: scene => scene.create(service('portless', { ports: [{ port: 80, targetPort: 'http' }] })),
     service: 'portless',
     phase: 'endpoints',
     says: /no ready Pod has a TCP container port named http/,
@@ -52,7 +37,8 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
   {
     name: 'the Service is for UDP, and the Pods listen on TCP',
     shows: arpAnswers(1),
-    provoke: scene => scene.create(service('wrong-protocol', '{ port: 80, targetPort: 8080, protocol: UDP }')),
+    provoke: scene =>
+      scene.create(service('wrong-protocol', { ports: [{ port: 80, targetPort: 8080, protocol: 'UDP' }] })),
     service: 'wrong-protocol',
     phase: 'endpoints',
     says: /UDP/,
@@ -61,7 +47,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     name: 'a Pod drops what it gets',
     shows: arpAnswers(1),
     provoke: async scene => {
-      const undo = await scene.create(pod('deaf', 'node1') + service('deaf', '{ port: 80, targetPort: 8080 }', 'deaf'))
+      const undo = await scene.create(podYaml('deaf', 'deaf', 'node1') + serviceYaml('deaf', 'deaf'))
       await scene.ready('deaf')
       await scene.nft(
         'pod.default.deaf',
@@ -78,7 +64,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     name: 'a Pod answers its own node only',
     shows: arpAnswers(1),
     provoke: async scene => {
-      const undo = await scene.create(pod('shy', 'node1') + service('shy', '{ port: 80, targetPort: 8080 }', 'shy'))
+      const undo = await scene.create(podYaml('shy', 'shy', 'node1') + serviceYaml('shy', 'shy'))
       await scene.ready('shy')
       const address = scene.lab.pod('shy').address
       const rule = forwardChain(`iifname "eth0" ip daddr ${address} drop`)
@@ -120,9 +106,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     name: 'large packets to and from a Pod are lost',
     shows: arpAnswers(1),
     provoke: async scene => {
-      const undo = await scene.create(
-        pod('small', 'node1') + service('small', '{ port: 80, targetPort: 8080 }', 'small'),
-      )
+      const undo = await scene.create(podYaml('small', 'small', 'node1') + serviceYaml('small', 'small'))
       await scene.ready('small')
       const { address } = scene.lab.pod('small')
       const rule = forwardChain(`ip saddr ${address} meta length > 1400 drop`)

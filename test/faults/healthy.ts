@@ -1,9 +1,10 @@
 /** Set-ups that lose test packets or look broken, and serve their clients. `diagnose` must not fail for them. */
 import { existsSync } from 'node:fs'
+import { resourceYaml } from '../framework/workloads/index.ts'
 import { NEAR_CLIENT } from './configuration.ts'
 import { forwardByEbpf, nearPod } from './ebpf.ts'
 import { type Fault, HEALTHY } from './fault.ts'
-import { document, poolWithService, resource } from './objects.ts'
+import { document, poolWithService } from './objects.ts'
 import { all, type LabScene, type Undo } from './scene.ts'
 import { answers } from './symptoms.ts'
 
@@ -59,7 +60,7 @@ async function announceWithoutAddress(scene: LabScene): Promise<Undo> {
     await scene.shell(name, 'ip link set eth1 up')
   }
   await scene.shell('router', 'ip address add 198.51.100.193/26 dev eth1')
-  const advertisement = resource('L2Advertisement', 'dmz', { ipAddressPools: ['dmz'], interfaces: ['eth1'] })
+  const advertisement = resourceYaml('L2Advertisement', 'dmz', { ipAddressPools: ['dmz'], interfaces: ['eth1'] })
   return all(...undos, await scene.create(advertisement + poolWithService('dmz', '198.51.100.200/32')))
 }
 

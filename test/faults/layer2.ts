@@ -1,6 +1,7 @@
 /** Addresses that a node announces by layer 2, and that clients do not find. */
 
 import { until } from '../framework/until.ts'
+import { layer2Yaml, serviceYaml } from '../framework/workloads/index.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
 import { arpAnswers, atOnce, newClientFails } from './symptoms.ts'
@@ -10,22 +11,10 @@ const lose = (scene: Scene, condition: string) =>
   scene.nft('switch', 'bridge', ` chain forward {\n type filter hook forward priority 0\n ${condition} drop\n }`)
 
 /** A Service that requests the address of its own pool: automatic assignment would skip that of a gateway. */
-const served = (name: string, addresses: string) => `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { addresses: ["${addresses}"], autoAssign: false }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { ipAddressPools: [${name}] }
----
-apiVersion: v1
-kind: Service
-metadata: { name: ${name}, annotations: { metallb.io/loadBalancerIPs: ${addresses.replace('/32', '')} } }
-spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
----`
+function served(name: string, addresses: string): string {
+  const request = `annotations: { metallb.io/loadBalancerIPs: ${addresses.replace('/32', '')} }`
+  return layer2Yaml(name, addresses, 'autoAssign: false') + serviceYaml(name, 'web', '', request)
+}
 
 export const LAYER2: readonly Fault[] = [
   {

@@ -1,9 +1,10 @@
 /** Nodes that announce an address, and do not lead its packets to the endpoints. */
 import { inside, must } from '../../src/lab/index.ts'
+import { resourceYaml } from '../framework/workloads/index.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { forwardByEbpf } from './ebpf.ts'
 import type { Fault } from './fault.ts'
-import { poolWithService, resource, service } from './objects.ts'
+import { poolWithService, service } from './objects.ts'
 import { all, type LabScene, type Scene, type Undo } from './scene.ts'
 import { answers, atOnce, kubectlShows } from './symptoms.ts'
 
@@ -105,7 +106,7 @@ export const NODE: readonly Fault<LabScene>[] = [
         await scene.sysctl('node1', 'net.ipv4.conf.eth1.rp_filter', 1),
         await scene.create(
           poolWithService('vlan', '192.0.2.16/30') +
-            resource('L2Advertisement', 'vlan', { ipAddressPools: ['vlan'], interfaces: ['eth1'] }),
+            resourceYaml('L2Advertisement', 'vlan', { ipAddressPools: ['vlan'], interfaces: ['eth1'] }),
         ),
       ),
     service: 'vlan',

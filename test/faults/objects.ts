@@ -1,14 +1,9 @@
 /** The objects that faults create, as YAML. */
-
-/** An object of MetalLB. `metadata` is added to its name. */
-export function resource(kind: string, name: string, spec: object, metadata: object = {}): string {
-  const apiVersion = `metallb.io/${kind === 'BGPPeer' ? 'v1beta2' : 'v1beta1'}`
-  return document({ apiVersion, kind, metadata: { name, namespace: 'metallb-system', ...metadata }, spec })
-}
+import { resourceYaml } from '../framework/workloads/index.ts'
 
 /** A pool that serves only the Services that request it. */
 export function pool(name: string, addresses: string, spec: object = {}, metadata: object = {}): string {
-  return resource('IPAddressPool', name, { addresses: [addresses], autoAssign: false, ...spec }, metadata)
+  return resourceYaml('IPAddressPool', name, { addresses: [addresses], autoAssign: false, ...spec }, metadata)
 }
 
 /** A Service for the Pods of `web`, unless `spec` has another selector. */
@@ -27,5 +22,5 @@ export function poolWithService(name: string, addresses: string, spec: object = 
 }
 
 export function document(object: object): string {
-  return `\n---\n${JSON.stringify(object)}\n`
+  return `\n---\n${JSON.stringify(object)}\n---`
 }

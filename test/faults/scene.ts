@@ -1,12 +1,11 @@
 /** A lab or a real cluster with Services of every kind, in which the faults of the catalogue are provoked. */
-
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { podYaml, serviceYaml } from '../framework/lab/harness.ts'
 import { birdConfig, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 import { CONFIGURATION, FAR_CLIENT } from './configuration.ts'
 
 /** What `metallbctl diagnose -o json` prints. */

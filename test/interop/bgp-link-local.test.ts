@@ -1,5 +1,4 @@
 /** A router at a link-local address, on a link that the kernel would not choose by itself. */
-
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { LinuxLiveness } from '../../src/adapters/linux/index.ts'

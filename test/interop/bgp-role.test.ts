@@ -1,5 +1,4 @@
 /** BGP roles (RFC 9234) with FRR and BIRD: matching and mismatched roles, and the attribute ONLY_TO_CUSTOMER. */
-
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'

@@ -1,5 +1,4 @@
 /** One run on a testbed: sets up the workload, injects the faults, and writes history and logs into a folder. */
-
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,10 +1,10 @@
 /** The configuration of MetalLB and of the router, and the Services that clients use. */
-
 import type { KubeObject } from '../../src/core/object.ts'
 import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import type { Options } from '../framework/faults/scenario.ts'
 import type { WatchedService } from '../framework/guarantees/history.ts'
 import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
+import { ECHO_CONTAINER } from '../framework/workloads/index.ts'
 
 export const NAMESPACE = 'metallb-system'
 const PASSWORD = 'secret'
@@ -44,14 +44,7 @@ export function service({ name, protocol, policy, healthCheckNodePort }: Service
 
 /** The lab runs its own web server instead of the command, which echoes too. */
 export function pod(name: string, policy: ServicePlan['policy'], nodeName: string): Manifest {
-  const container = {
-    name: 'echo',
-    image: 'docker.io/metallb-ts/speaker:next',
-    command: ['node', '-e', "net.createServer(socket => socket.on('error', () => {}).pipe(socket)).listen(8080)"],
-    ports: [{ containerPort: 8080 }],
-    resources: { requests: { cpu: '100m' } },
-    readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 },
-  }
+  const container = { ...ECHO_CONTAINER, ports: [{ containerPort: 8080 }] }
   return {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -1,5 +1,4 @@
 /** BIRD on the router. Each installation has sessions of its own, on a port of its own. */
-
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { must } from '../../src/lab/index.ts'

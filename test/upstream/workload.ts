@@ -1,6 +1,7 @@
 /** The configuration, Pods and Services of each installation. */
 import { hash } from 'node:crypto'
 import { plan } from '../framework/kubernetes/cluster.ts'
+import { ECHO_CONTAINER, ECHO_SCRIPT, runsScript, spreadServers } from '../framework/workloads/index.ts'
 import { classOf, namespaceOf, portOf } from './installations.ts'
 import {
   HOLD_TIME_SECONDS,
@@ -23,8 +24,12 @@ const PREFIXES: Record<Protocol, string[]> = {
   layer2: ['192.168.10.', 'fd00:192:168:10::'],
   bgp: ['203.0.113.', '2001:db8:113::'],
 }
-const ECHO_SERVER = `process.on('SIGTERM', () => process.exit());
-net.createServer(socket => socket.on('error', () => {}).pipe(socket)).listen(8080)`
+const CONTAINER = {
+  ...ECHO_CONTAINER,
+  ...runsScript(`process.on('SIGTERM', () => process.exit()); ${ECHO_SCRIPT}`),
+  readinessProbe: undefined,
+  lifecycle: { preStop: { sleep: { seconds: 3 } } },
+}
 
 /** The addresses of a pool, as pairs of IPv4 and IPv6. Upstream's native BGP has no IPv6. */
 function poolOf({ installation, protocol }: Service): string[][] {
@@ -46,7 +51,10 @@ export function addressesOn(node: string, service: Service): string[] {
 /** The Services, announced by this node, and all that they need. */
 export function workload(services: readonly Service[], node: string): string {
   const objects = services.flatMap(service => [
-    echoServers(appOf(service.installation)),
+    spreadServers(appOf(service.installation), CONTAINER, {
+      replicas: plan.nodes.length,
+      namespace: WORKLOAD_NAMESPACE,
+    }),
     advertisedPool(service),
     ...(service.protocol === 'bgp' ? [peer(service.installation)] : []),
     loadBalancer(service, addressesOn(node, service)),
@@ -100,29 +108,4 @@ spec:
   externalTrafficPolicy: ${policy}
   selector: { app: ${appOf(installation)} }
   ports: [{ port: 80, targetPort: 8080 }]`
-}
-
-/** One on each node. They are no DaemonSet, because `kubectl drain` would leave that alone. */
-function echoServers(app: string): string {
-  return `
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: ${app}, namespace: ${WORKLOAD_NAMESPACE} }
-spec:
-  replicas: ${plan.nodes.length}
-  selector: { matchLabels: { app: ${app} } }
-  template:
-    metadata: { labels: { app: ${app} } }
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }
-      terminationGracePeriodSeconds: 5
-      containers:
-        - name: echo
-          image: docker.io/metallb-ts/speaker:next
-          command: [node, -e, ${JSON.stringify(ECHO_SERVER)}]
-          lifecycle: { preStop: { sleep: { seconds: 3 } } }
-          resources: { requests: { cpu: 100m } }`
 }

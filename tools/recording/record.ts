@@ -1,8 +1,10 @@
 // Records metallbctl in a lab, and writes docs/images/commands.svg: npm run recording
+
 import { writeFileSync } from 'node:fs'
 import { run, waitFor } from '../../src/lab/index.ts'
-import { podsReady, podYaml, serviceYaml } from '../../test/framework/lab/harness.ts'
+import { podsReady } from '../../test/framework/lab/harness.ts'
 import { METALLBCTL, startScene } from '../../test/framework/lab/status-scene.ts'
+import { podYaml, serviceYaml } from '../../test/framework/workloads/index.ts'
 import { COLUMNS, svgOf, type Take } from './svg.ts'
 
 const BROKEN = '192.168.10.203'

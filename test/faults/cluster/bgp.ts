@@ -5,9 +5,9 @@ import { configure } from '../../framework/kubernetes/cluster.ts'
 import { Bird } from '../../framework/routers/bird.ts'
 import { buildBirdConfig } from '../../framework/routers/bird-config.ts'
 import { until } from '../../framework/until.ts'
+import { resourceYaml } from '../../framework/workloads/index.ts'
 import { CONFIGURATION, NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
-import { resource } from '../objects.ts'
 import { all, type Scene, type Undo } from '../scene.ts'
 import { bfdSessionsUp, inTurn, paths, requestFails, type Symptom, sessionsUp } from '../symptoms.ts'
 import { createUnchecked, setField } from './scene.ts'
@@ -21,7 +21,7 @@ function translateClient(scene: Scene, hook: string, action: string): Promise<Un
 async function replacePeer(scene: Scene, spec: object): Promise<Undo> {
   await scene.kubectl('delete', 'bgppeer', 'tor', '-n', 'metallb-system')
   await sessionsUp(0)(scene, 'routed')
-  const peer = resource('BGPPeer', 'core', { myASN: 64512, peerASN: 64513, peerAddress: '192.168.10.1', ...spec })
+  const peer = resourceYaml('BGPPeer', 'core', { myASN: 64512, peerASN: 64513, peerAddress: '192.168.10.1', ...spec })
   return all(() => configure(CONFIGURATION), await createUnchecked(scene, peer))
 }
 
@@ -82,7 +82,10 @@ export const BGP: readonly Fault[] = [
     async provoke(scene) {
       await scene.kubectl('delete', 'bgpadvertisement', 'routed', '-n', 'metallb-system')
       await paths(0)(scene, 'routed')
-      const tagged = resource('BGPAdvertisement', 'tagged', { ipAddressPools: ['routed'], communities: ['vpn-only'] })
+      const tagged = resourceYaml('BGPAdvertisement', 'tagged', {
+        ipAddressPools: ['routed'],
+        communities: ['vpn-only'],
+      })
       return all(() => configure(CONFIGURATION), await createUnchecked(scene, tagged))
     },
     service: 'routed',

@@ -1,9 +1,10 @@
 /** Mistakes in pools and in the advertisements of layer 2. */
 
 import { rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { resourceYaml } from '../../framework/workloads/index.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
-import { poolWithService, resource } from '../objects.ts'
+import { poolWithService } from '../objects.ts'
 import { all } from '../scene.ts'
 import { answers, atOnce, inTurn, newClientFails, paths } from '../symptoms.ts'
 import { change, createUnchecked, localApp, OFFICE, podIsReady, setField, withNewSpeakers } from './scene.ts'
@@ -13,7 +14,7 @@ export const ADVERTISEMENTS: readonly Fault[] = [
     name: 'the advertisement misspells the pool',
     provoke: scene =>
       scene.create(
-        poolWithService('office', OFFICE) + resource('L2Advertisement', 'office', { ipAddressPools: ['ofice'] }),
+        poolWithService('office', OFFICE) + resourceYaml('L2Advertisement', 'office', { ipAddressPools: ['ofice'] }),
       ),
     service: 'office',
     advises: /ofice/,
@@ -24,7 +25,7 @@ export const ADVERTISEMENTS: readonly Fault[] = [
       createUnchecked(
         scene,
         poolWithService('astray', OFFICE) +
-          resource('L2Advertisement', 'astray', { ipAddressPools: ['astray'] }, { namespace: 'default' }),
+          resourceYaml('L2Advertisement', 'astray', { ipAddressPools: ['astray'] }, { namespace: 'default' }),
       ),
     service: 'astray',
     says: /namespace default|default\/astray/,
@@ -41,7 +42,7 @@ export const ADVERTISEMENTS: readonly Fault[] = [
     provoke: scene =>
       scene.create(
         poolWithService('labelled', OFFICE, {}, { labels: { env: 'production' } }) +
-          resource('L2Advertisement', 'prod', { ipAddressPoolSelectors: [{ matchLabels: { env: 'prod' } }] }),
+          resourceYaml('L2Advertisement', 'prod', { ipAddressPoolSelectors: [{ matchLabels: { env: 'prod' } }] }),
       ),
     service: 'labelled',
     advises: /env=prod\b.*env=production/,
@@ -49,7 +50,7 @@ export const ADVERTISEMENTS: readonly Fault[] = [
   {
     name: 'the pool has the address of a node',
     async provoke(scene) {
-      const advertisement = resource('L2Advertisement', 'clash', { ipAddressPools: ['clash'] })
+      const advertisement = resourceYaml('L2Advertisement', 'clash', { ipAddressPools: ['clash'] })
       const forget = () => scene.onEveryNode(node => scene.exec(node, 'ip neighbor flush 192.168.10.13', ':'))
       return all(forget, await createUnchecked(scene, poolWithService('clash', '192.168.10.13/32') + advertisement))
     },
@@ -90,7 +91,7 @@ export const ADVERTISEMENTS: readonly Fault[] = [
     name: 'a pool in the subnet of the client is advertised only by BGP',
     provoke: scene =>
       scene.create(
-        poolWithService('onlink', OFFICE) + resource('BGPAdvertisement', 'onlink', { ipAddressPools: ['onlink'] }),
+        poolWithService('onlink', OFFICE) + resourceYaml('BGPAdvertisement', 'onlink', { ipAddressPools: ['onlink'] }),
       ),
     service: 'onlink',
     client: NEAR_CLIENT,

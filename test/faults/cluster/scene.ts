@@ -2,9 +2,10 @@
  * The scene on real Kubernetes, and ways to break what only a real cluster has: workloads, permissions, the scheduler.
  */
 import { netnsOf, run } from '../../../src/lab/index.ts'
-import { configure, dir, kubectl, owner, plan, rolledOut, webServers } from '../../framework/kubernetes/cluster.ts'
+import { configure, dir, kubectl, owner, plan, rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { until } from '../../framework/until.ts'
+import { webServers } from '../../framework/workloads/index.ts'
 import { CONFIGURATION } from '../configuration.ts'
 import { document, service } from '../objects.ts'
 import { all, Scene, type Undo } from '../scene.ts'

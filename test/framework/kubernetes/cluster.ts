@@ -6,7 +6,6 @@ import { systemRandom } from '../../../src/adapters/system/random.ts'
 import { type PodResource, pods, services } from '../../../src/api/index.ts'
 import { Host, labDirectory, must, type Output, ownerOf, run } from '../../../src/lab/index.ts'
 import { until } from '../until.ts'
-import { BUSYBOX_IMAGE } from './setup/components.ts'
 import { planOf } from './setup/start.ts'
 
 if (process.env.TEST_CLUSTER === undefined) throw new Error('this test needs a cluster: npm run test:cluster -- NAME')
@@ -50,30 +49,7 @@ export function metallbctl(...args: string[]): Promise<Output> {
   return run([process.execPath, 'bin/metallbctl.js', ...args])
 }
 
-/**
- * A web server on each node that the selector matches. Without its CPU request it would hardly run while other Pods
- * start on a busy machine, and its queue of nine connections would overflow.
- */
-export function webServers(app: string, nodeSelector: object = {}): string {
-  return `
-apiVersion: apps/v1
-kind: DaemonSet
-metadata: { name: ${app} }
-spec:
-  selector: { matchLabels: { app: ${app} } }
-  template:
-    metadata: { labels: { app: ${app} } }
-    spec:
-      nodeSelector: ${JSON.stringify(nodeSelector)}
-      terminationGracePeriodSeconds: 0
-      containers:
-        - name: web
-          image: ${BUSYBOX_IMAGE}
-          command: [httpd, -f, -p, '8080', -h, /www]
-          resources: { requests: { cpu: 400m } }
-          env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]
----`
-}
+export { webServers } from '../workloads/index.ts'
 
 /** The page at this address; undefined without an answer. */
 export async function get(ip: string, from = client): Promise<string | undefined> {

@@ -1,26 +1,16 @@
 /** Installations and configurations that several scenarios start from. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { SERVICE_RANGE } from '../../../src/lab/index.ts'
 import { writeAllInOne } from '../../../tools/manifests/release.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { frrConfig, prepareRouter } from '../routers/bgp-router.ts'
 import { Frr } from '../routers/frr.ts'
 import { until } from '../until.ts'
+import { peerYaml } from '../workloads/index.ts'
 import { dir, emptyCluster, kubectl, NAMESPACE, plan, podOn, rolledOut, router, shell } from './cluster.ts'
 import { folderOf, type Release } from './setup/releases.ts'
 
-export const LAYER_2 = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { addresses: [${SERVICE_RANGE}] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: ${NAMESPACE} }
-spec: { ipAddressPools: [lan] }
----`
+export { LAYER_2 } from '../workloads/index.ts'
 
 /** The resource that makes the operator install MetalLB. */
 export function metallbResource(spec: object = {}, name = 'metallb'): string {
@@ -118,8 +108,4 @@ export async function restartSpeakerUnready(node: string, cause: RegExp): Promis
 }
 
 /** The Secret of this BGPPeer does not exist. */
-export const INVALID_PEER = `
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: invalid, namespace: ${NAMESPACE} }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: ${plan.client.address}, passwordSecret: { name: absent } }`
+export const INVALID_PEER = peerYaml('invalid', plan.client.address, 'passwordSecret: { name: absent }')

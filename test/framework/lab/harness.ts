@@ -1,13 +1,5 @@
-/** Helpers for tests in a lab: skip conditions, manifests, and clients that send requests to Services. */
-import {
-  DEMO_MANIFEST,
-  type Host,
-  type Lab,
-  nodeCommand,
-  Probe,
-  SERVICE_RANGE6,
-  waitFor,
-} from '../../../src/lab/index.ts'
+/** Helpers for tests in a lab: skip conditions, and clients that send requests to Services. */
+import { DEMO_MANIFEST, type Host, type Lab, nodeCommand, Probe, waitFor } from '../../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 
 const TOOLS = ['ip', 'nft', 'nsenter', 'setpriv', 'unshare', 'arping', 'tcpdump', 'kubectl', 'curl']
@@ -17,42 +9,7 @@ export function whyNoLab(): string | undefined {
   return whyNoRoot() ?? whyNotInstalled(...TOOLS)
 }
 
-/** A pool that is announced by layer 2. */
-export function layer2Yaml(name: string, range: string): string {
-  return `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { addresses: ["${range}"] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: ${name}, namespace: metallb-system }
-spec: { ipAddressPools: [${name}] }
----`
-}
-
-export const POOL_SIX = layer2Yaml('six', SERVICE_RANGE6)
-
-/** A Pod with a web server and the label `app`. */
-export function podYaml(name: string, app: string, node?: string): string {
-  return `
-apiVersion: v1
-kind: Pod
-metadata: { name: ${name}, labels: { app: ${app} } }
-spec: { ${node ? `nodeName: ${node}, ` : ''}containers: [{ name: web, image: lab/web,
-  ports: [{ containerPort: 8080 }] }] }
----`
-}
-
-export function serviceYaml(name: string, app: string, spec = ''): string {
-  return `
-apiVersion: v1
-kind: Service
-metadata: { name: ${name} }
-spec: { type: LoadBalancer, selector: { app: ${app} }, ports: [{ port: 80, targetPort: 8080 }]${spec && `, ${spec}`} }
----`
-}
+export { layer2Yaml, POOL_SIX, podYaml, serviceYaml } from '../workloads/index.ts'
 
 /** Applies the manifest of the demo. Returns the address of its Service and the node that announces it. */
 export async function serveDemo(lab: Lab): Promise<{ address: string; owner: string }> {

@@ -1,38 +1,15 @@
 /** A lab with layer 2 and BGP, and a few Services that work: for tests of `status` and `get`, and the README. */
-
 import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { inside, type Lab, must, startLab } from '../../../src/lab/index.ts'
 import { BIRD } from '../routers/bird.ts'
 import { buildBirdConfig } from '../routers/bird-config.ts'
-import { podYaml, serviceYaml } from './harness.ts'
+import { bgpYaml, layer2Yaml, peerYaml, podYaml, serviceYaml } from '../workloads/index.ts'
 
-const CONFIGURATION = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [192.168.10.200-192.168.10.207] }
----
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: public, namespace: metallb-system }
-spec: { addresses: [203.0.113.16/28], autoAssign: false }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
-spec: { ipAddressPools: [lan] }
----
-apiVersion: metallb.io/v1beta1
-kind: BGPAdvertisement
-metadata: { name: public, namespace: metallb-system }
-spec: { ipAddressPools: [public] }
----
-apiVersion: metallb.io/v1beta2
-kind: BGPPeer
-metadata: { name: tor, namespace: metallb-system }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1 }
-`
+const CONFIGURATION =
+  layer2Yaml('lan', '192.168.10.200-192.168.10.207') +
+  bgpYaml('public', '203.0.113.16/28', 'autoAssign: false') +
+  peerYaml('tor', '192.168.10.1')
 
 const BIRD_CONFIGURATION = buildBirdConfig({
   routerId: '192.168.10.1',

@@ -1,10 +1,10 @@
 /** Configurations of FRR and BIRD for the lab's router, with BGP and BFD to each node as in docs/guide/bgp.md. */
-
 import { readFileSync } from 'node:fs'
 import { type Lab, must } from '../../../src/lab/index.ts'
 import { sysctl } from '../lab/commands.ts'
-import { podsReady, podYaml, serviceYaml } from '../lab/harness.ts'
+import { podsReady } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
+import { podYaml, serviceYaml } from '../workloads/index.ts'
 import { buildBirdConfig } from './bird-config.ts'
 import { BGPD } from './frr.ts'
 

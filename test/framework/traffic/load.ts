@@ -1,21 +1,10 @@
 /** Services with an address on every node, and a client that shows whether a change disturbs them. */
 import assert from 'node:assert/strict'
 import { Probe } from '../../../src/lab/index.ts'
-import {
-  addressesOf,
-  client,
-  configure,
-  kubectl,
-  node,
-  owner,
-  plan,
-  reach,
-  router,
-  webServers,
-} from '../kubernetes/cluster.ts'
-import { LAYER_2 } from '../kubernetes/installation.ts'
-import { arp, serviceYaml } from '../lab/harness.ts'
+import { addressesOf, client, configure, kubectl, node, owner, plan, reach, router } from '../kubernetes/cluster.ts'
+import { arp } from '../lab/harness.ts'
 import { until } from '../until.ts'
+import { LAYER_2, serviceYaml, webServers } from '../workloads/index.ts'
 
 /** With so many, each of three nodes has an address. */
 export const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']

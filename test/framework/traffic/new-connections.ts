@@ -1,4 +1,4 @@
-/** The client for new connections. The kernel of a node that hangs completes the handshake, so only a response counts. */
+/** The client for new connections. Only a response counts: the kernel of a hung node still completes a handshake. */
 import { connect } from 'node:net'
 
 export const CONNECT_INTERVAL_MS = 100

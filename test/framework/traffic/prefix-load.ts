@@ -1,31 +1,17 @@
 /** A pool that follows the LAN's prefix, and the load under which that changes. For the lab and for real clusters. */
-
 import assert from 'node:assert/strict'
-import { createInterface } from 'node:readline'
-import { text } from 'node:stream/consumers'
-import { fileURLToPath } from 'node:url'
 import { type Host, Probe, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
 import { sysctl } from '../lab/commands.ts'
+import { ALL_BY_LAYER_2, poolYaml } from '../workloads/index.ts'
+import { OpenConnections } from './connections/index.ts'
 
-export const PREFIX_CLIENT = [process.execPath, fileURLToPath(new URL('prefix-client.ts', import.meta.url))]
-
+const CONNECTIONS_EACH = 4
 const DEFAULT_PORTS = '32768 60999'
 const OTHER_PORTS = '20000 29999'
 
 export function followingPoolYaml(keepOld: string): string {
-  return `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata:
-  name: lan
-  namespace: metallb-system
-  annotations: { metallb.io/prefix-from-interface: eth0, metallb.io/keep-old-prefix: ${keepOld} }
-spec: { addresses: [${SERVICE_RANGE}, '::1000-::1fff'] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----`
+  const metadata = `annotations: { metallb.io/prefix-from-interface: eth0, metallb.io/keep-old-prefix: ${keepOld} }`
+  return poolYaml('lan', [SERVICE_RANGE, '::1000-::1fff'], '', metadata) + ALL_BY_LAYER_2
 }
 
 export const prefixOf = (net: number) => `2001:db8:${net}::/64`
@@ -42,22 +28,18 @@ export async function ignoreAdvertisements(client: Host): Promise<void> {
  * fails during the change. Returns a summary.
  */
 export async function underLoad(client: Host, addresses: readonly string[], change: () => Promise<void>) {
-  const holder = client.start([...PREFIX_CLIENT, 'hold', ...addresses])
-  const errors = text(holder.stderr!)
-  const lines = createInterface({ input: holder.stdout! })[Symbol.asyncIterator]()
+  const opened = CONNECTIONS_EACH * addresses.length
+  const held = await OpenConnections.open(client, addresses, opened)
   const probes = addresses.slice(0, 2).map(address => new Probe(client, `http://[${address}]/static`, 50, 15_000))
   const flowing = async () => {
     const since = Date.now()
     await waitFor(() => probes.every(probe => probe.responsesSince(since).length >= 10), 'responses', 60_000)
   }
   try {
-    const opened = Number((await lines.next()).value)
-    if (Number.isNaN(opened)) assert.fail(`the client has opened no connections: ${await errors}`)
     await flowing()
     await change()
     await flowing()
-    holder.kill('SIGTERM')
-    assert.equal(Number((await lines.next()).value), opened, 'every open connection gets its response')
+    assert.deepEqual(await held.count(), { alive: opened, broken: 0, hung: 0 }, held.errors.join())
     const attempts = probes.flatMap(probe => probe.attempts)
     assert.deepEqual(
       attempts.filter(({ error }) => error !== undefined),
@@ -65,7 +47,7 @@ export async function underLoad(client: Host, addresses: readonly string[], chan
     )
     return `${opened} open connections went on, and none of ${attempts.length} new ones failed`
   } finally {
-    holder.kill('SIGKILL')
+    held.close()
     await Promise.all(probes.map(probe => probe.stop()))
   }
 }

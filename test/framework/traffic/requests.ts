@@ -1,5 +1,4 @@
 /** Shows on a real cluster whether a change makes new connections fail. */
-
 import assert from 'node:assert/strict'
 import { plan } from '../kubernetes/cluster.ts'
 import { speakerLog } from '../kubernetes/daemons.ts'

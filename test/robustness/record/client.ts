@@ -2,7 +2,6 @@
  * The client: sends ARP and NDP requests, opens new connections, and prints what it sees as events.
  * Run in the client's namespace: client.ts SETUP_AS_JSON
  */
-
 import { onlyChanges, type Recorder, type WatchedService } from '../../framework/guarantees/history.ts'
 import { request } from '../../framework/traffic/new-connections.ts'
 import { NeighborProbe, type ProbeLink } from './neighbors.ts'
