@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/index.ts'
-import { ADDRESSES, KeepingLab, TABLE } from '../test/e2e/keep-connections-lab.ts'
+import { ADDRESSES, KeepingLab, TABLE } from '../test/framework/lab/keep-connections-lab.ts'
 
 const ROUNDS = 31
 const PACKETS = 2000

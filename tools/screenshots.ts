@@ -3,9 +3,9 @@
 import type { Page } from 'playwright-core'
 import { answerRequest } from '../src/apps/cli/lab/requests.ts'
 import { serveRequests, startLab } from '../src/lab/index.ts'
-import { go, launchBrowser, openConsole, openPage } from '../test/e2e/browser.ts'
-import { type GeneratedCluster, LARGE, SMALL } from '../test/e2e/generated-cluster.ts'
-import { serveGenerated } from '../test/e2e/generated-console.ts'
+import { go, launchBrowser, openConsole, openPage } from '../test/framework/console/browser.ts'
+import { type GeneratedCluster, LARGE, SMALL } from '../test/framework/console/generated-cluster.ts'
+import { serveGenerated } from '../test/framework/console/generated-console.ts'
 import { serveDemo } from '../test/framework/lab/harness.ts'
 
 /** Sharp on a dense screen. */

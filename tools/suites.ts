@@ -7,7 +7,7 @@ const files = (...patterns: string[]) => allFiles(...patterns).filter(file => !i
 
 const unit = files('src/**/*.test.ts', 'test/{contract,framework,fuzz,robustness,simulation,upstream}/**/*.test.ts')
 /** The longest files are those of interop, so they start first. */
-const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts')]
+const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts', 'test/faults/*.test.ts')]
 
 /** These need Helm, Prometheus, actionlint or upstream's charts. */
 const withPrograms = files('test/contract/{helm*,operator-helm,monitoring,newest-upstream,workflows}.test.ts')

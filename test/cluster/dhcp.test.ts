@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { DhcpScene, dhcpPoolYaml } from '../e2e/dhcp-lab.ts'
 import { unusedPermissions } from '../framework/deploy/granted.ts'
 import { CHART } from '../framework/deploy/helm.ts'
 import { eventually } from '../framework/eventually.ts'
@@ -21,6 +20,7 @@ import {
   shell,
 } from '../framework/kubernetes/cluster.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import { DhcpScene, dhcpPoolYaml } from '../framework/lab/dhcp-lab.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
 import { webServers } from '../framework/workloads/index.ts'

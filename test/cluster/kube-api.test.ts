@@ -2,7 +2,7 @@
 import { loadAccess } from '../../src/adapters/kube/index.ts'
 import { secrets, services } from '../../src/api/index.ts'
 import type { ResourceType } from '../../src/core/object.ts'
-import { clientOf, kubeContract } from '../contract/kube-api.ts'
+import { clientOf, kubeContract } from '../framework/kube-api-contract.ts'
 
 kubeContract('Kubernetes', async () => {
   const client = clientOf(await loadAccess({ kubeconfig: process.env.KUBECONFIG }))

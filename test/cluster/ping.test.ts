@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
-import { urlOf } from '../e2e/keep-connections-lab.ts'
 import {
   addressesOf,
   apply,
@@ -19,6 +18,7 @@ import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { clientBehindRouter } from '../framework/traffic/connections/index.ts'
+import { urlOf } from '../framework/traffic/url.ts'
 import { until } from '../framework/until.ts'
 import { webServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'

@@ -21,6 +21,7 @@ import { install } from '../framework/kubernetes/installation.ts'
 import { sh } from '../framework/lab/commands.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { buildBirdConfig } from '../framework/routers/bird-config.ts'
+import { urlOf } from '../framework/traffic/url.ts'
 import { until } from '../framework/until.ts'
 import { fromPool, peerYaml, poolYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { addSecondNetwork, enableFirewall, removeSecondNetwork } from './second-network.ts'
@@ -131,7 +132,7 @@ describe('an asymmetric path', () => {
   test('nodes and Pods still reach the Services', async () => {
     for (const host of NODES) await reachAll(host)
     for (const ip of ALL) {
-      const wget = ['wget', '-qO-', `http://${ip.includes(':') ? `[${ip}]` : ip}`]
+      const wget = ['wget', '-qO-', urlOf(ip)]
       assert.match(await kubectl('exec', '--namespace=default', 'daemonset/other', '--', ...wget), /node=node2/)
     }
   })

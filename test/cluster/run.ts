@@ -7,7 +7,7 @@
  *
  * The names of clusters count for the whole machine. A prefix lets several checkouts run them at the same time.
  */
-import { writeFileSync } from 'node:fs'
+import { globSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labDirectory } from '../../src/lab/index.ts'
@@ -90,7 +90,7 @@ async function buildImages({ name, images, scenarios }: TestCluster): Promise<st
 async function runOn(cluster: TestCluster): Promise<boolean> {
   if (cluster.isLikeK3s) await setUp('install_kube_router')
   if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
-  const files = cluster.scenarios.map(name => `test/cluster/${name}.test.ts`)
+  const files = cluster.scenarios.flatMap(name => globSync(`test/{cluster,faults/cluster}/${name}.test.ts`))
   return runInCluster({
     cluster,
     archives: await buildImages(cluster),

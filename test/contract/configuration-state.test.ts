@@ -11,7 +11,7 @@ import {
 import { type LoadResult, StateReporter } from '../../src/control/shared/config/state.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
-import { clientAndServer } from './kube-api.ts'
+import { clientAndServer } from '../framework/kube-api-contract.ts'
 
 const namespace = 'default'
 const VALID: Condition = {

@@ -1,5 +1,5 @@
 import { FakeKube } from '../../src/testing/fake-kube.ts'
-import { clientAndServer, kubeContract } from './kube-api.ts'
+import { clientAndServer, kubeContract } from '../framework/kube-api-contract.ts'
 
 kubeContract('fake', async () => {
   const api = new FakeKube()

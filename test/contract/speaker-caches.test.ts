@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { configurationStates, crds, endpointSlices, services } from '../../src/api/index.ts'
 import { cachesOf } from '../../src/apps/speaker/caches.ts'
 import { Applier, waitFor } from '../../src/lab/index.ts'
-import { clientAndServer } from './kube-api.ts'
+import { clientAndServer } from '../framework/kube-api-contract.ts'
 
 test('a speaker reads no Services of other types, no headless endpoints and no states of other speakers', async t => {
   const { api, informers, close } = await clientAndServer()

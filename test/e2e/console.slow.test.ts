@@ -3,13 +3,21 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
 import { type Lab, run, serveRequests, startLab } from '../../src/lab/index.ts'
+import {
+  accessibilityFaults,
+  go,
+  layoutFaults,
+  NARROW,
+  type Opened,
+  openConsole,
+  WIDE,
+} from '../framework/console/browser.ts'
 import { eventually } from '../framework/eventually.ts'
 import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { poolYaml, serviceYaml } from '../framework/workloads/index.ts'
-import { accessibilityFaults, go, layoutFaults, NARROW, type Opened, openConsole, WIDE } from './browser.ts'
 
 describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD) ?? false }, () => {
   let lab: Lab

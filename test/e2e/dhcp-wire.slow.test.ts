@@ -4,9 +4,9 @@ import { rmSync } from 'node:fs'
 import { type TestContext, test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
+import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from '../framework/lab/dhcp-lab.ts'
+import { SERVERS } from '../framework/routers/dhcp-server.ts'
 import { capture } from '../framework/traffic/capture.ts'
-import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
-import { SERVERS } from './dhcp-server.ts'
 
 const skip = whyNoDhcpLab() ?? false
 const range = [30, 250] as const

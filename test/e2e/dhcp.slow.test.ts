@@ -5,12 +5,11 @@ import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { services } from '../../src/api/index.ts'
 import { run, waitFor } from '../../src/lab/index.ts'
-import { METALLBCTL } from '../faults/scene.ts'
-import { sh } from '../framework/lab/commands.ts'
+import { METALLBCTL, sh } from '../framework/lab/commands.ts'
+import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from '../framework/lab/dhcp-lab.ts'
 import { isAnswered } from '../framework/lab/harness.ts'
+import { lan, SERVERS, type ServerKind, type ServerSettings } from '../framework/routers/dhcp-server.ts'
 import { serviceYaml } from '../framework/workloads/index.ts'
-import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
-import { lan, SERVERS, type ServerKind, type ServerSettings } from './dhcp-server.ts'
 
 const skip = whyNoDhcpLab() ?? false
 const RANGE = [30, 250] as const

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { waitFor } from '../../src/lab/index.ts'
+import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from '../framework/lab/dhcp-lab.ts'
 import { isAnswered } from '../framework/lab/harness.ts'
-import { DhcpLab, dhcpPoolYaml, whyNoDhcpLab } from './dhcp-lab.ts'
-import { lan } from './dhcp-server.ts'
+import { lan } from '../framework/routers/dhcp-server.ts'
 
 test('a Service gets the address that the DHCP server reserves for its name, and gives it back', {
   skip: whyNoDhcpLab() ?? false,

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DEMO_MANIFEST, startLab, waitFor } from '../../src/lab/index.ts'
+import { ADDRESSES, allAre, KeepingLab, TABLE } from '../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
-import { ADDRESSES, allAre, KeepingLab, TABLE } from './keep-connections-lab.ts'
 import { failProxyCheck } from './proxy-health.ts'
 
 /** Longer than a silent node counts as a holder. */

@@ -1,8 +1,9 @@
 /** Keeping connections, with real conntrack and DNAT, in both IP families. The slow file beside it has the faults. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { ADDRESSES, allAre, COUNT, KeepingLab, TABLE } from '../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
-import { ADDRESSES, allAre, COUNT, KeepingLab, TABLE, urlOf } from './keep-connections-lab.ts'
+import { urlOf } from '../framework/traffic/url.ts'
 
 test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack') }, async t => {
   const net = await KeepingLab.start('keeping')

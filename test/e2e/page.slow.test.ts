@@ -2,11 +2,19 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
+import {
+  accessibilityFaults,
+  go,
+  launchBrowser,
+  layoutFaults,
+  NARROW,
+  openPage,
+  WIDE,
+} from '../framework/console/browser.ts'
+import { type GeneratedCluster, LARGE, SIZES, serviceObjects } from '../framework/console/generated-cluster.ts'
+import { type GeneratedConsole, serveGenerated } from '../framework/console/generated-console.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { resourceYaml } from '../framework/workloads/index.ts'
-import { accessibilityFaults, go, launchBrowser, layoutFaults, NARROW, openPage, WIDE } from './browser.ts'
-import { type GeneratedCluster, LARGE, SIZES, serviceObjects } from './generated-cluster.ts'
-import { type GeneratedConsole, serveGenerated } from './generated-console.ts'
 
 function placesOf({ services, down }: GeneratedCluster): string[] {
   const broken = services.find(({ nodes }) => nodes.length === 0)!

@@ -4,11 +4,26 @@ import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { object, pool, withMetadata } from '../../src/testing/cluster-objects.ts'
+import {
+  accessibilityFaults,
+  go,
+  launchBrowser,
+  layoutFaults,
+  NARROW,
+  openPage,
+  WIDE,
+} from '../framework/console/browser.ts'
+import {
+  type GeneratedCluster,
+  LARGE,
+  MEDIUM,
+  SIZES,
+  SMALL,
+  serviceObjects,
+} from '../framework/console/generated-cluster.ts'
+import { type GeneratedConsole, serveGenerated } from '../framework/console/generated-console.ts'
 import { eventually } from '../framework/eventually.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
-import { accessibilityFaults, go, launchBrowser, layoutFaults, NARROW, openPage, WIDE } from './browser.ts'
-import { type GeneratedCluster, LARGE, MEDIUM, SIZES, SMALL, serviceObjects } from './generated-cluster.ts'
-import { type GeneratedConsole, serveGenerated } from './generated-console.ts'
 
 /** The ClusterRole `view` lets a user list Services and Pods, and none of these. */
 const BEYOND_VIEW = [

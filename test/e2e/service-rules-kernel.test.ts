@@ -31,7 +31,7 @@ import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { becomeNode, SERVICE, type TwoNetworks } from '../framework/lab/return-path-node.ts'
 import { whyNoRoot, whyNotInstalled } from '../framework/skip.ts'
-import { urlOf } from './keep-connections-lab.ts'
+import { urlOf } from '../framework/traffic/url.ts'
 
 const FAMILIES = ['ipv4', 'ipv6'] as const
 const LIVING = { ipv4: '10.0.2.2', ipv6: 'fd00:2::2' }

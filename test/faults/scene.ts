@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { sh } from '../framework/lab/commands.ts'
+import { METALLBCTL, sh } from '../framework/lab/commands.ts'
 import { birdConfig, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
@@ -24,9 +24,6 @@ export interface Diagnosis {
 
 /** Repairs what was broken. */
 export type Undo = () => Promise<unknown>
-
-/** The bundle of the command line tool, which users run. */
-export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
 
 /** As in the BFDProfile `slow`. */
 const SLOW_BFD = { intervalMs: 1000, multiplier: 5 }

@@ -1,3 +1,4 @@
+import { urlOf } from '../framework/traffic/url.ts'
 import { until } from '../framework/until.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { type Scene, SERVICES } from './scene.ts'
@@ -18,7 +19,7 @@ export const hasAddress: Symptom = (scene, service) => scene.addressOf(service)
 
 async function isAnswered(scene: Scene, service: string, machine = 'client', ...flags: string[]): Promise<boolean> {
   const ip = await scene.addressOf(service)
-  const url = `http://${ip.includes(':') ? `[${ip}]` : ip}`
+  const url = urlOf(ip)
   return (await scene.attempt(machine, 'curl', '-sg', '--noproxy', '*', '--max-time', '2', ...flags, url)).code === 0
 }
 

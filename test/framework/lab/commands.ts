@@ -1,5 +1,8 @@
-/** Commands on a machine of a lab or cluster that must succeed. `Host.exec` only returns the exit code. */
+/** Commands for a lab or cluster. Those on a machine reject if they fail, which `Host.exec` does not. */
 import { inside, must } from '../../../src/lab/index.ts'
+
+/** The bundle of the command line tool, which users run. */
+export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
 
 interface Machine {
   readonly netns: string

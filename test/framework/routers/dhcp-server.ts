@@ -1,9 +1,9 @@
 /** Debian's dnsmasq or Kea on a machine of a lab. They only ever run in that machine's network namespace. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Host, waitFor } from '../../src/lab/index.ts'
-import { Daemons } from '../framework/daemon.ts'
-import { KEA } from '../framework/programs.ts'
+import { type Host, waitFor } from '../../../src/lab/index.ts'
+import { Daemons } from '../daemon.ts'
+import { KEA } from '../programs.ts'
 
 export const SERVERS = ['dnsmasq', 'kea'] as const
 export type ServerKind = (typeof SERVERS)[number]

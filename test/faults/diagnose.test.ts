@@ -1,18 +1,20 @@
 /** `metallbctl diagnose` in a healthy lab, from a bundle, and with --watch. diagnose.slow.test.ts provokes faults. */
+
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { inside, must, run, waitFor } from '../../src/lab/index.ts'
-import { askOnce, HEALTHY, type Outcome } from '../faults/fault.ts'
-import { service } from '../faults/objects.ts'
-import { buildLabScene, type LabScene, METALLBCTL, SERVICES } from '../faults/scene.ts'
-import { hasAddress } from '../faults/symptoms.ts'
 import { eventually } from '../framework/eventually.ts'
+import { METALLBCTL } from '../framework/lab/commands.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { peerYaml } from '../framework/workloads/index.ts'
+import { askOnce, HEALTHY, type Outcome } from './fault.ts'
+import { service } from './objects.ts'
+import { buildLabScene, type LabScene, SERVICES } from './scene.ts'
+import { hasAddress } from './symptoms.ts'
 
 describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene

@@ -1,19 +1,19 @@
 /** Nodes that keep connections, without speakers: the router's routes move the addresses. node4 has the Pod. */
+
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
-import { services } from '../../src/api/index.ts'
-import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { sh } from '../framework/lab/commands.ts'
-import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
-import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
+import { services } from '../../../src/api/index.ts'
+import { type Host, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
+import { clientBehindRouter, OpenConnections } from '../traffic/connections/index.ts'
+import { urlOf } from '../traffic/url.ts'
+import { podYaml, serviceYaml } from '../workloads/index.ts'
+import { sh } from './commands.ts'
 
 export const ADDRESSES = ['203.0.113.1', '2001:db8:113::1'] as const
 export const COUNT = 10
 export const TABLE = 'metallb-keep-connections'
 
 const OBJECTS = serviceYaml('web', 'web', 'ipFamilyPolicy: RequireDualStack') + podYaml('web', 'web', 'node4')
-
-export const urlOf = (address: string): string => `http://${address.includes(':') ? `[${address}]` : address}`
 
 export async function allAre(state: 'alive' | 'broken', ...all: OpenConnections[]): Promise<void> {
   const wanted = { alive: 0, broken: 0, hung: 0, [state]: COUNT }

@@ -1,13 +1,13 @@
 /** Services whose addresses come from a DHCP server on the router, in a lab or on real Kubernetes. */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type DHCPLeaseResource, dhcpLeases, events, services } from '../../src/api/index.ts'
-import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from '../framework/lab/harness.ts'
-import { KEA } from '../framework/programs.ts'
-import { whyNotInstalled } from '../framework/skip.ts'
-import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
-import { DhcpServer, lan, type ServerKind, type ServerSettings } from './dhcp-server.ts'
+import { type DHCPLeaseResource, dhcpLeases, events, services } from '../../../src/api/index.ts'
+import { type Host, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
+import { KEA } from '../programs.ts'
+import { DhcpServer, lan, type ServerKind, type ServerSettings } from '../routers/dhcp-server.ts'
+import { whyNotInstalled } from '../skip.ts'
+import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../workloads/index.ts'
+import { whyNoLab } from './harness.ts'
 
 export function whyNoDhcpLab(): string | undefined {
   return whyNoLab() ?? whyNotInstalled('dnsmasq', KEA)

@@ -1,4 +1,5 @@
 /** `metallbctl diagnose --wait-for-client` with a real client, and a speaker that refuses a certificate. */
+
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,10 +10,11 @@ import { rootCertificates } from 'node:tls'
 import type { Diagnosis } from '../../src/inspect/diagnose/index.ts'
 import { type Host, waitFor } from '../../src/lab/index.ts'
 import { nodeCommand } from '../../src/lab/programs.ts'
-import { buildLabScene, type LabScene } from '../faults/scene.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { urlOf } from '../framework/traffic/url.ts'
+import { buildLabScene, type LabScene } from './scene.ts'
 
 const CLIENT = '192.168.10.2'
 const NAMED = ['--client', CLIENT]
@@ -48,7 +50,7 @@ describe('diagnose --wait-for-client', { skip: whyNoLab() ?? whyNotInstalled(BIR
 
   const connect = async (service: string, from: Host = scene.lab.client, port = 80) => {
     const ip = await scene.addressOf(service)
-    return await from.exec(nodeCommand('fetch', [`http://${ip.includes(':') ? `[${ip}]` : ip}:${port}/`, '0']))
+    return await from.exec(nodeCommand('fetch', [`${urlOf(ip)}:${port}/`, '0']))
   }
   const rule = (hook: string, text: string) => ` chain c {\n type filter hook ${hook} priority -300\n ${text}\n }`
   const onSwitch = (condition: string) => scene.nft('switch', 'bridge', rule('forward', `${condition} drop`))

@@ -1,13 +1,13 @@
 /** `metallbctl diagnose`, run once, names the phase and the cause of a real fault of every kind. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { CATALOGUE } from '../faults/catalogue.ts'
-import { askOnce, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
-import { buildLabScene, type LabScene } from '../faults/scene.ts'
 import { eventually } from '../framework/eventually.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
+import { CATALOGUE } from './catalogue.ts'
+import { askOnce, HEALTHY, type Outcome, tryFault } from './fault.ts'
+import { buildLabScene, type LabScene } from './scene.ts'
 
 describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene

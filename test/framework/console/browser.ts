@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline'
 import axe from 'axe-core'
 import { buildSync } from 'esbuild'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
-import type { Lab } from '../../src/lab/index.ts'
+import type { Lab } from '../../../src/lab/index.ts'
 
 /** It asks nobody but the page. Chromium has no sandbox for root. */
 const FLAGS = [

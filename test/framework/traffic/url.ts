@@ -1,0 +1,3 @@
+export function urlOf(address: string): string {
+  return `http://${address.includes(':') ? `[${address}]` : address}`
+}
