@@ -13,8 +13,17 @@ install_for_quick() {
 install_for_lab() {
   as_root || stop "this starts network namespaces: run it as root"
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
-    ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
-  install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
+    ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl sysctl=procps vtysh=frr birdc=bird2
+  install_kubectl
+}
+
+# npm test runs on any machine. Its summary names the tests that lacked something.
+install_for_quick() {
+  if [ "$(uname)" != Linux ] || ! as_root || ! command -v apt-get >/dev/null; then
+    echo "metallb: only root on Debian can install the programs for all tests, so some may be skipped"
+  elif ! (install_for_lab); then
+    echo "metallb: the tests that need these programs will be skipped"
+  fi
 }
 
 install_for_faults() {
@@ -60,7 +69,7 @@ install_for_kernel() {
   install_kubernetes
   install_for_lab
   install_debian qemu-system-x86_64=qemu-system-x86 modprobe=kmod ipvsadm=ipvsadm runc=runc umoci=umoci \
-    gobgpd=gobgpd bgpctl=openbgpd sysctl=procps
+    gobgpd=gobgpd bgpctl=openbgpd
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
   (install_kernel) || stop "the kernel could not be unpacked: see the message above"
