@@ -58,12 +58,17 @@ test('a speaker lists status objects once, writes several at a time, and none af
   const access = { source: 'test', server: new URL(server.url), tls, identity, renew: () => false }
   const kube = new KubeClient(new Connection({ access, clock }), random)
   t.after(() => kube.connection.close())
-  const create = t.mock.method(kube, 'create')
   const list = t.mock.method(kube, 'list')
+  // The first requests wait for each other, because a slow speaker gets an answer before it has begun all eight.
+  const create = kube.create.bind(kube)
+  let creates = 0
   let createsBeforeFirstAnswer: number | undefined
-  server.faults.failWhen(({ verb }) => {
-    if (verb === 'create') createsBeforeFirstAnswer ??= create.mock.callCount()
-    return undefined
+  t.mock.method(kube, 'create', async (...args: Parameters<typeof create>) => {
+    creates++
+    await waitFor(() => creates >= 8, 'eight requests at a time')
+    const created = await create(...args)
+    createsBeforeFirstAnswer ??= creates
+    return created
   })
   const kind = layer2Status({
     announcedOn: () => 'all',

@@ -31,7 +31,7 @@ describe('BGP to a router with FRR', { skip }, () => {
 
   test('the router learns the address from every node', async () => {
     const nodes = lab.plan.nodes.map(({ address }) => address).sort()
-    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'three paths to the address', 30_000)
+    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'three paths to the address')
     assert.deepEqual(await hops('203.0.113.0/32'), nodes)
     const [path] = (await frr.table('ipv4'))['203.0.113.0/32'] ?? []
     assert.equal(path?.path, '64512')
@@ -89,7 +89,7 @@ describe('BGP to a router with FRR', { skip }, () => {
     await killed
     assert.match(await frr.ask(`show bgp neighbors ${lab.node(3).address}`), /Notification sent \(Cease\/BFD Down\)/)
     await lab.heal()
-    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back', 30_000)
+    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back')
   })
 
   test('a restarted speaker logs the reason for the end of its session and connects again', async () => {
@@ -100,8 +100,8 @@ describe('BGP to a router with FRR', { skip }, () => {
     }
     const before = await established()
     await lab.restartSpeaker('node1')
-    await waitFor(async () => (await established()) > before, 'the next session', 30_000)
-    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back', 30_000)
+    await waitFor(async () => (await established()) > before, 'the next session')
+    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back')
     assert.match(lab.logs('speaker-node1'), /"msg":"BGP session down".*"reason":"stopped"/)
   })
 })

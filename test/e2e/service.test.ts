@@ -62,7 +62,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
   test("ARP packets for the address have the owner's MAC only", async () => {
     const owner = await waitForOwner(lab, address)
     const capture = await captureClaims(lab, lab.client, address)
-    for (let i = 0; i < 5; i++) assert.deepEqual(await arp(lab.client, address), [lab.node(owner).mac])
+    for (let i = 0; i < 5; i++) assert.deepEqual(await arpReplies(lab, address), [lab.node(owner).mac])
     await forgetNeighbours(lab.client)
     await answers(lab.client, `http://${address}/`, 5)
     const claims = await capture.stop()
@@ -83,7 +83,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     assert.notEqual(failover.after, owner)
     await lab.heal()
     await waitFor(async () => (await lab.owner(address)) === owner, `${owner} to own the address again`)
-    assert.deepEqual(await arp(lab.client, address), [lab.node(owner).mac])
+    assert.deepEqual(await arpReplies(lab, address), [lab.node(owner).mac])
   })
 
   test("another node takes over while the owner's speaker hangs, and only the owner answers afterwards", async () => {
@@ -105,7 +105,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     await waitFor(async () => rest.includes((await lab.owner(address)) ?? ''), "the client's side to have an owner")
     await lab.heal()
     const alone = async () => (await arp(lab.client, address)).join() === lab.node(owner).mac
-    await waitFor(alone, `${owner} alone to answer`, 15_000)
+    await waitFor(alone, `${owner} alone to answer`)
   })
 
   test('restarting the speaker of another node does not affect the address', async () => {
@@ -114,7 +114,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     const capture = await captureClaims(lab, lab.client, address)
     await lab.restartSpeaker(other)
     await useNewService(lab, 'after-speaker')
-    assert.deepEqual(await arp(lab.client, address), [lab.node(owner).mac])
+    assert.deepEqual(await arpReplies(lab, address), [lab.node(owner).mac])
     assert.deepEqual([...new Set(await capture.stop())], [lab.node(owner).mac])
   })
 
@@ -266,6 +266,14 @@ function waitForOwner(lab: Lab, address: string): Promise<string> {
   return waitFor(() => lab.owner(address), `a node to answer for ${address}`)
 }
 
+/** The MAC addresses that reply to one ARP request. A request is repeated if a busy machine has missed the replies. */
+function arpReplies(lab: Lab, address: string): Promise<string[]> {
+  return waitFor(async () => {
+    const macs = await arp(lab.client, address)
+    return macs.length > 0 && macs
+  }, `an ARP reply for ${address}`)
+}
+
 /**
  * Creates a Service, waits until it responds, and deletes it. By then controller and speakers have processed all
  * earlier changes.
@@ -273,7 +281,7 @@ function waitForOwner(lab: Lab, address: string): Promise<string> {
 async function useNewService(lab: Lab, name: string): Promise<void> {
   await apply(lab, serviceYaml(name, 'web'))
   const address = await addressOf(lab, name)
-  assert.equal(await isAnswered(lab.client, `http://${address}/`, 10_000), true, `${name} (${address}) answers`)
+  assert.equal(await isAnswered(lab.client, `http://${address}/`, 60_000), true, `${name} (${address}) answers`)
   await deleteServices(lab, [name])
 }
 

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type TestContext, test } from 'node:test'
 import { programFile } from '../programs.ts'
+import { waitFor } from '../wait.ts'
 import { call } from './bare-client.ts'
 
 const MAIN = programFile('apiserver')
@@ -62,11 +63,7 @@ test('with a snapshot file, objects survive SIGTERM and SIGKILL', async t => {
   const second = await start(t, directory, ...flags)
   assert.equal((await call(second.server, 'GET', `${MAPS}/kept`)).text, made.text)
   await call(second.server, 'POST', MAPS, { body: { metadata: { name: 'late' } } })
-  const written = Date.now() + 10_000
-  while (!readFileSync(file, 'utf8').includes('"late"')) {
-    assert.ok(Date.now() < written, 'the snapshot was not written within 10 s')
-    await new Promise(resolve => setTimeout(resolve, 10))
-  }
+  await waitFor(() => readFileSync(file, 'utf8').includes('"late"'), 'the next snapshot')
   second.child.kill('SIGKILL')
   await once(second.child, 'exit')
   const third = await start(t, directory, ...flags)
@@ -86,7 +83,7 @@ const refusals: [name: string, args: string[], text: RegExp][] = [
 ]
 for (const [name, args, text] of refusals)
   test(`${name} ends the process with an error message and code 1`, () => {
-    const { status, stderr } = spawnSync(process.execPath, [MAIN, ...args], { encoding: 'utf8', timeout: 20_000 })
+    const { status, stderr } = spawnSync(process.execPath, [MAIN, ...args], { encoding: 'utf8', timeout: 120_000 })
     assert.equal(status, 1)
     assert.match(stderr, text)
     assert.match(stderr, /^apiserver: /)

@@ -17,12 +17,12 @@ test('a restart cuts every connection and keeps data, port and certificate', asy
   const watch = new OpenWatch(server, `${MAPS}?watch=1&resourceVersion=${revision(made.body)}`)
   await watch.opened()
   const { url, caPem } = server
-  server.faults.setLatency(500)
+  const neverAnswer = t.mock.method(server.faults, 'apply', () => new Promise(() => {}))
   const pending = assert.rejects(call(server, 'GET', MAPS), { code: 'ECONNRESET' })
   while (!server.requests.has('list configmaps')) await turn()
   await server.restart()
   await pending
-  server.faults.setLatency(0)
+  neverAnswer.mock.restore()
   await watch.until(() => watch.ended !== undefined)
   assert.deepEqual([server.url, server.caPem], [url, caPem])
   assert.equal((await call(server, 'GET', `${MAPS}/kept`)).text, made.text)
