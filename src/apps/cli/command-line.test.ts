@@ -80,7 +80,7 @@ test('bash gets completions from the program, and offers files', t => {
   const ask = (...words: string[]) => {
     const typed = ['./metallbctl', ...words].map(word => `'${word}'`).join(' ')
     const script =
-      `source <(./metallbctl completion bash); COMP_WORDS=(${typed}); ` +
+      `eval "$(./metallbctl completion bash)"; COMP_WORDS=(${typed}); ` +
       `COMP_CWORD=${words.length}; compopt() { :; }; _metallbctl; echo "\${COMPREPLY[*]}"`
     return spawnSync('bash', ['-c', script], { cwd: directory, encoding: 'utf8' })
   }

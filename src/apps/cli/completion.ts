@@ -2,13 +2,16 @@
 import { type Command, EXIT, UsageError } from './command.ts'
 import { runCommand } from './run-command.ts'
 
-const BASH = `# metallbctl completion for bash: source <(metallbctl completion bash)
+const BASH = `# metallbctl completion for bash: eval "$(metallbctl completion bash)"
 _metallbctl() {
   local word=\${COMP_WORDS[COMP_CWORD]} line
   COMPREPLY=()
   while IFS= read -r line; do
     case $line in
-      :0) mapfile -t -O "\${#COMPREPLY[@]}" COMPREPLY < <(compgen -f -- "$word"); compopt -o filenames ;;
+      :0)
+        while IFS= read -r line; do COMPREPLY+=("$line"); done < <(compgen -f -- "$word")
+        if type compopt >/dev/null 2>&1; then compopt -o filenames; fi # bash 3.2 of macOS lacks it
+        ;;
       :*) ;;
       *) COMPREPLY+=("\${line%%$'\\t'*}") ;;
     esac
