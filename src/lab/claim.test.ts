@@ -3,11 +3,14 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../test/framework/skip.ts'
 import { claimLab, holderOf, holdsLab, LabInUse, labDirectory, releaseLab } from './claim.ts'
+
+const skip = whyNoLinux()
 
 const NAME = `unit-${process.pid}`
 
-test('only one process can claim a lab name, until it releases it or ends', async t => {
+test('only one process can claim a lab name, until it releases it or ends', { skip }, async t => {
   t.after(() => releaseLab(NAME))
   const program = new URL('./claim.ts', import.meta.url)
   const script =
@@ -31,7 +34,7 @@ test('only one process can claim a lab name, until it releases it or ends', asyn
   assert.equal(holderOf(NAME), undefined)
 })
 
-test('only one of several concurrent claims succeeds', async t => {
+test('only one of several concurrent claims succeeds', { skip }, async t => {
   t.after(() => releaseLab(NAME))
   const results = await Promise.allSettled(Array.from({ length: 8 }, () => claimLab(NAME, '/here')))
   assert.equal(results.filter(({ status }) => status === 'fulfilled').length, 1)

@@ -5,9 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../test/framework/skip.ts'
 import { isRunning, readState, recordOf, writeState } from './state.ts'
 
-test('isRunning compares the start time, so that a reused pid is another process', async () => {
+test('isRunning compares the start time, so that a reused pid is another process', { skip: whyNoLinux() }, async () => {
   const own = recordOf('self', process.pid)
   assert.equal(isRunning(own), true)
   assert.equal(isRunning({ ...own, started: '1' }), false)
@@ -20,7 +21,9 @@ test('isRunning compares the start time, so that a reused pid is another process
   assert.equal(isRunning(record), false)
 })
 
-test('readState returns the written state, or undefined if the file is missing or invalid', t => {
+test('readState returns the written state, or undefined if the file is missing or invalid', {
+  skip: whyNoLinux(),
+}, t => {
   const dir = mkdtempSync(join(tmpdir(), 'metallb-state-'))
   t.after(() => rmSync(dir, { recursive: true }))
   assert.equal(readState(dir), undefined)

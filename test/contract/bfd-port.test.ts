@@ -6,6 +6,9 @@ import { type TestContext, test } from 'node:test'
 import { BfdReceivers } from '../../src/adapters/linux/bfd/receivers.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { isolateLoopback } from '../framework/lab/loopback.ts'
+import { whyNoLinux } from '../framework/skip.ts'
+
+const skip = whyNoLinux()
 
 isolateLoopback()
 
@@ -39,7 +42,7 @@ async function sendPacket(t: TestContext): Promise<void> {
   await new Promise(resolve => sender.send(Uint8Array.of(1), PORT, '127.0.0.1', resolve))
 }
 
-test('the port can be taken from a daemon, and is not shared with a later one', async t => {
+test('the port can be taken from a daemon, and is not shared with a later one', { skip }, async t => {
   await daemon(t)
   const { open } = receivers(t, true)
   assert.equal(open.provide([ANY_DEVICE]), true)
@@ -48,7 +51,7 @@ test('the port can be taken from a daemon, and is not shared with a later one', 
   assert.deepEqual(open.list()[0]!.receive()?.bytes[0], 1)
 })
 
-test('a BFD daemon that starts later does not get the port', async t => {
+test('a BFD daemon that starts later does not get the port', { skip }, async t => {
   const { open, refused } = receivers(t)
   for (const targets of [[ANY_DEVICE], [ANY_DEVICE, ON_LOOPBACK]]) {
     assert.equal(open.provide(targets), true)
@@ -57,7 +60,7 @@ test('a BFD daemon that starts later does not get the port', async t => {
   assert.deepEqual(refused, [])
 })
 
-test('a BFD daemon that was started first keeps the port, and the conflict is reported', async t => {
+test('a BFD daemon that was started first keeps the port, and the conflict is reported', { skip }, async t => {
   const other = await daemon(t)
   const { open, refused } = receivers(t)
   assert.equal(open.provide([ANY_DEVICE, ON_LOOPBACK]), false)
@@ -68,7 +71,7 @@ test('a BFD daemon that was started first keeps the port, and the conflict is re
   assert.equal(open.provide([ANY_DEVICE, ON_LOOPBACK]), true, 'the port is available after the other daemon has ended')
 })
 
-test('a packet is delivered to our socket for its interface, not to the one for any interface', async t => {
+test('a packet is delivered to our socket for its interface, not to the one for any interface', { skip }, async t => {
   const { open } = receivers(t)
   open.provide([ON_LOOPBACK, ANY_DEVICE])
   await sendPacket(t)

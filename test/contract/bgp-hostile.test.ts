@@ -7,7 +7,10 @@ import { test } from 'node:test'
 import { encodeMessage, offeredOpen, type Route } from '../../src/protocols/bgp/index.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { hex } from '../../src/testing/hex.ts'
+import { whyNoLinux } from '../framework/skip.ts'
 import { KEEPALIVE, OPEN, OURS, ScriptedRouter, Setup, type Stage, THEIRS } from './bgp-script.ts'
+
+const skip = whyNoLinux()
 
 const M = 'ffffffffffffffffffffffffffffffff'
 const STAGES: readonly Stage[] = ['open sent', 'open confirm', 'established']
@@ -37,7 +40,7 @@ const GARBAGE: [name: string, bytes: Uint8Array][] = [
 ]
 for (const [index, [name, bytes]] of GARBAGE.entries()) {
   const stage = STAGES[index % 3]!
-  test(`${name} in ${stage}: the session is still established`, async t => {
+  test(`${name} in ${stage}: the session is still established`, { skip }, async t => {
     const setup = await Setup.start(t)
     const { router, session, events } = setup
     await setup.reach(stage)
@@ -51,7 +54,7 @@ for (const [index, [name, bytes]] of GARBAGE.entries()) {
   })
 }
 
-test('a session is established even if every byte arrives separately', async t => {
+test('a session is established even if every byte arrives separately', { skip }, async t => {
   const setup = await Setup.start(t)
   await setup.reach('open sent')
   for (const byte of [...OPEN, ...KEEPALIVE]) {
@@ -62,7 +65,7 @@ test('a session is established even if every byte arrives separately', async t =
   assert.deepEqual(setup.events, ['up'])
 })
 
-test('an incomplete message does not restart the hold timer', async t => {
+test('an incomplete message does not restart the hold timer', { skip }, async t => {
   const setup = await Setup.start(t)
   await setup.reach('established')
   const update = new Uint8Array(4096).fill(0xff, 0, 16)
@@ -91,7 +94,7 @@ const BREAKS: [name: string, act: (setup: Setup) => void, reason: RegExp][] = [
 ]
 for (const stage of STAGES)
   for (const [name, act, reason] of BREAKS)
-    test(`${name} in ${stage}: one log line, and a new attempt`, async t => {
+    test(`${name} in ${stage}: one log line, and a new attempt`, { skip }, async t => {
       const setup = await Setup.start(t)
       await setup.reach(stage)
       act(setup)
@@ -103,7 +106,9 @@ for (const stage of STAGES)
       await setup.reach('established')
     })
 
-test('connecting to a closed port is retried with growing pauses, and succeeds when the port is open', async t => {
+test('connecting to a closed port is retried with growing pauses, and succeeds when the port is open', {
+  skip,
+}, async t => {
   const setup = await Setup.start(t)
   const { port } = setup.router
   await setup.reach('open sent')
@@ -126,7 +131,9 @@ function bulky(count: number): Route[] {
   }))
 }
 
-test('a router that does not read: little is queued, the session ends with 8/0, the next sends all routes', async t => {
+test('a router that does not read: little is queued, the session ends with 8/0, the next sends all routes', {
+  skip,
+}, async t => {
   const setup = await Setup.start(t, { ...OURS, ...IDLE })
   const other = await Setup.start(t, { ...OURS, ...IDLE })
   const open = encodeMessage(offeredOpen({ ...THEIRS, ...IDLE }))
@@ -162,7 +169,7 @@ test('a router that does not read: little is queued, the session ends with 8/0, 
   )
 })
 
-test('a router that never answers OPEN is disconnected after four minutes', async t => {
+test('a router that never answers OPEN is disconnected after four minutes', { skip }, async t => {
   const setup = await Setup.start(t)
   await setup.reach('open sent')
   setup.clock.advance(239_000)
@@ -172,7 +179,7 @@ test('a router that never answers OPEN is disconnected after four minutes', asyn
   await setup.reach('established')
 })
 
-test('a router that sends nothing after OPEN is disconnected after the hold time', async t => {
+test('a router that sends nothing after OPEN is disconnected after the hold time', { skip }, async t => {
   const setup = await Setup.start(t)
   await setup.reach('open confirm')
   setup.clock.advance(9001)
@@ -180,7 +187,7 @@ test('a router that sends nothing after OPEN is disconnected after the hold time
   await setup.reach('established')
 })
 
-test('a router that keeps resetting connections is dialled with growing pauses', async t => {
+test('a router that keeps resetting connections is dialled with growing pauses', { skip }, async t => {
   const setup = await Setup.start(t)
   const at: number[] = []
   for (let attempt = 0; attempt < 5; attempt++) {

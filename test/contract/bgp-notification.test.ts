@@ -10,7 +10,10 @@ import {
   type StopReason,
 } from '../../src/protocols/bgp/index.ts'
 import { hex } from '../../src/testing/hex.ts'
+import { whyNoLinux } from '../framework/skip.ts'
 import { KEEPALIVE, OPEN, OURS, Setup, type Stage, THEIRS } from './bgp-script.ts'
+
+const skip = whyNoLinux()
 
 const M = 'ffffffffffffffffffffffffffffffff'
 
@@ -30,7 +33,9 @@ const received = Object.entries(SUBCODES).flatMap(([code, subcodes], index) =>
   subcodes.map((subcode, turn) => [Number(code), subcode, STAGES[(index + turn) % 3]!] as const),
 )
 for (const [code, subcode, stage] of received)
-  test(`received ${code}/${subcode} in ${stage}: described, not answered, and followed by a new attempt`, async t => {
+  test(`received ${code}/${subcode} in ${stage}: described, not answered, and followed by a new attempt`, {
+    skip,
+  }, async t => {
     const setup = await Setup.start(t)
     await setup.reach(stage)
     setup.router.last.write(encodeMessage({ kind: 'notification', code, subcode, data: new Uint8Array() }))
@@ -85,7 +90,7 @@ const sent: [name: string, stage: Stage, bytes: Uint8Array | undefined, answer: 
   ],
 ]
 for (const [name, stage, bytes, answer, ours = OURS] of sent)
-  test(`sent for ${name} in ${stage}: ${answer[0]}/${answer[1]}, and a new attempt`, async t => {
+  test(`sent for ${name} in ${stage}: ${answer[0]}/${answer[1]}, and a new attempt`, { skip }, async t => {
     const setup = await Setup.start(t, ours)
     const { router } = setup
     await setup.reach(stage)
@@ -111,7 +116,9 @@ const STOPS: [stopReason: StopReason, answer: Uint8Array | undefined, settings?:
   [{ kind: 'reconfigured' }, hex`0606`, { gracefulRestart: restart }],
 ]
 for (const [stopReason, answer, settings = {}] of STOPS)
-  test(`${stopReason.kind}${settings.gracefulRestart ? ', graceful restart' : ''}: ${answer ?? 'nothing'}`, async t => {
+  test(`${stopReason.kind}${settings.gracefulRestart ? ', graceful restart' : ''}: ${answer ?? 'nothing'}`, {
+    skip,
+  }, async t => {
     const setup = await Setup.start(t, { ...OURS, ...settings })
     const { router, session } = setup
     await setup.reach('established', open(settings))
@@ -123,7 +130,7 @@ for (const [stopReason, answer, settings = {}] of STOPS)
     assert.equal(router.sockets.length, 1)
   })
 
-test('sent for BFD down: 6/10, and a new attempt', async t => {
+test('sent for BFD down: 6/10, and a new attempt', { skip }, async t => {
   const setup = await Setup.start(t)
   await setup.reach('established')
   setup.session.livenessLost()

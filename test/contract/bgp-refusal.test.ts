@@ -9,7 +9,10 @@ import { decodeMessage, encodeMessage, Framer, PLAIN_WIRE } from '../../src/prot
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { hex } from '../../src/testing/hex.ts'
+import { whyNoLinux } from '../framework/skip.ts'
 import { KEEPALIVE, OPEN, OURS, Setup } from './bgp-script.ts'
+
+const skip = whyNoLinux()
 
 /** A loopback address for this process only. */
 const HERE = parseAddress(`127.77.${(process.pid >> 8) & 255}.${process.pid & 255}`)!
@@ -69,7 +72,7 @@ async function listening(t: { after: (end: () => void) => void }, settings = { .
   return { setup, listener, call, refused }
 }
 
-test('an unknown host gets 6/5, even if it has sent OPEN', async t => {
+test('an unknown host gets 6/5, even if it has sent OPEN', { skip }, async t => {
   const { setup, call, refused } = await listening(t)
   const caller = call(STRANGER)
   caller.socket.write(OPEN)
@@ -77,7 +80,7 @@ test('an unknown host gets 6/5, even if it has sent OPEN', async t => {
   assert.deepEqual([caller.received, caller.over, refused('unknownPeer')], [[REJECTED], 'end', 1])
 })
 
-test('a peer whose session is stopped, or waits after a failure, gets 6/5', async t => {
+test('a peer whose session is stopped, or waits after a failure, gets 6/5', { skip }, async t => {
   const { setup, call, refused } = await listening(t)
   await setup.reach('established')
   setup.session.livenessLost()
@@ -90,7 +93,7 @@ test('a peer whose session is stopped, or waits after a failure, gets 6/5', asyn
   assert.deepEqual([waiting.received, stopped.received, refused('notExpected')], [[REJECTED], [REJECTED], 2])
 })
 
-test('a second connection of an established peer gets 6/7, and the session continues', async t => {
+test('a second connection of an established peer gets 6/7, and the session continues', { skip }, async t => {
   const { setup, call } = await listening(t)
   await setup.reach('established')
   const caller = call(PEER)
@@ -100,7 +103,9 @@ test('a second connection of an established peer gets 6/7, and the session conti
   assert.equal(setup.session.status.sent.notification, 1)
 })
 
-test('before Established, only the connection dialled by the higher identifier is kept; others get 6/7', async t => {
+test('before Established, only the connection dialled by the higher identifier is kept; others get 6/7', {
+  skip,
+}, async t => {
   const { setup, call } = await listening(t)
   await setup.reach('open confirm')
   const second = call(PEER)
@@ -114,7 +119,7 @@ test('before Established, only the connection dialled by the higher identifier i
   await setup.until(() => setup.session.status.state === 'established', 'the session')
 })
 
-test('only some of many unknown hosts get an answer, and a peer still gets one', async t => {
+test('only some of many unknown hosts get an answer, and a peer still gets one', { skip }, async t => {
   const { setup, call, refused } = await listening(t)
   setup.session.stop({ kind: 'deconfigured' })
   const flood = Array.from({ length: 40 }, () => call(STRANGER))
@@ -130,7 +135,7 @@ test('only some of many unknown hosts get an answer, and a peer still gets one',
   assert.deepEqual(peer.received, [REJECTED])
 })
 
-test('a stopping speaker sends no NOTIFICATION, so that routers can keep its routes (RFC 4724)', async t => {
+test('a stopping speaker sends no NOTIFICATION, so that routers can keep its routes (RFC 4724)', { skip }, async t => {
   const { setup, call, listener, refused } = await listening(t)
   await setup.reach('established')
   listener.shut()

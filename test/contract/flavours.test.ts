@@ -4,10 +4,10 @@ import { globSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { before, test } from 'node:test'
 import { run } from '../../src/lab/command.ts'
-import { isInstalled } from '../../src/lab/index.ts'
 import { checkMonitors, containerOf, type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
+import { whyNoKustomize } from '../framework/skip.ts'
 
-const skip = isInstalled('kubectl') ? false : 'kubectl is not installed'
+const skip = whyNoKustomize()
 const flavours = new Map<string, Manifest[]>()
 /** These only patch the node agent. Without it they must fail. */
 const AGENT_FEATURES = ['deploy/avoid-dead-nodes', 'deploy/ping']

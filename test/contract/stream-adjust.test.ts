@@ -10,6 +10,9 @@ import type { Stream, StreamAdjustment, StreamEvents } from '../../src/ports/ind
 import { freePort } from '../../src/testing/free-port.ts'
 import { isolateLoopback } from '../framework/lab/loopback.ts'
 import { whyNoTcpAo } from '../framework/lab/tcp-ao.ts'
+import { whyNoLinux } from '../framework/skip.ts'
+
+const skip = whyNoLinux()
 
 /** The kernel counts dropped segments per network namespace, and connections of earlier tests may still retransmit. */
 beforeEach(isolateLoopback)
@@ -63,7 +66,9 @@ async function connected(
 }
 
 for (const text of ['127.0.0.1', '::1'])
-  test(`${text}: the password changes at one end, then at the other, and the connection continues`, async t => {
+  test(`${text}: the password changes at one end, then at the other, and the connection continues`, {
+    skip,
+  }, async t => {
     const { stream, answering, accepted, dialled } = await connected(t, text, { md5Password: 'old' })
     stream.write(Uint8Array.of(1))
     await waitFor(() => accepted.received === 1)
@@ -79,7 +84,7 @@ for (const text of ['127.0.0.1', '::1'])
     assert.deepEqual([dialled.closed, accepted.closed], [undefined, undefined])
   })
 
-test('a password can be added and removed during a connection', async t => {
+test('a password can be added and removed during a connection', { skip }, async t => {
   const { stream, answering, accepted } = await connected(t, '127.0.0.1', {})
   for (const [count, to] of [{ md5Password: 'x' }, {}].entries()) {
     for (const end of [stream, answering]) assert.equal(end.adjust?.(to), undefined)
@@ -88,7 +93,7 @@ test('a password can be added and removed during a connection', async t => {
   }
 })
 
-test('segments dropped for their signature are counted by reason', async t => {
+test('segments dropped for their signature are counted by reason', { skip }, async t => {
   const { address, port, stream, answering } = await connected(t, '127.0.0.1', { md5Password: 'right' })
   const counted = async (reason: 'missing' | 'wrong' | 'unexpected', cause: () => Stream) => {
     const before = signatureFaults()[reason]
@@ -105,7 +110,7 @@ test('segments dropped for their signature are counted by reason', async t => {
   })
 })
 
-test('the keys of a listener can be replaced and removed', async t => {
+test('the keys of a listener can be replaced and removed', { skip }, async t => {
   const { address, port, server } = await connected(t, '127.0.0.1', { md5Password: 'old' })
   const dial = async (md5Password: string | undefined, expected: 'connected' | 'dropped') => {
     let isConnected = false
@@ -133,7 +138,7 @@ test('the keys of a listener can be replaced and removed', async t => {
   assert.equal(problem, 'keys of 127.0.0.1: setsockopt: EINVAL')
 })
 
-test('TTL security can be turned on and off during a connection', async t => {
+test('TTL security can be turned on and off during a connection', { skip }, async t => {
   const { stream, answering, accepted } = await connected(t, '127.0.0.1', {})
   assert.equal(answering.adjust?.({ ttl: 255, minTtl: 255 }), undefined)
   const before = droppedForTtl()
@@ -151,7 +156,7 @@ test('TTL security can be turned on and off during a connection', async t => {
   await waitFor(() => accepted.received === 2)
 })
 
-test('adjusting a closed connection or listener returns an error', async t => {
+test('adjusting a closed connection or listener returns an error', { skip }, async t => {
   const { stream, answering, accepted, server } = await connected(t, '127.0.0.1', {})
   stream.destroy()
   await waitFor(() => accepted.closed !== undefined)
@@ -166,7 +171,7 @@ const KEYS: TcpAoKey[] = [
   { sendId: 2, receiveId: 2, algorithm: 'aes-128-cmac-96', secret: 'second' },
 ]
 
-test('TCP-AO keys are replaced without interruption', async t => {
+test('TCP-AO keys are replaced without interruption', { skip }, async t => {
   const lacking = await whyNoTcpAo()
   if (lacking !== undefined) return t.skip(lacking)
   const { stream, answering, accepted } = await connected(t, '127.0.0.1', { aoKeys: KEYS.slice(0, 1) })

@@ -1,17 +1,20 @@
 import assert from 'node:assert/strict'
 import { createServer, type Socket } from 'node:net'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { systemStreams } from '../../src/adapters/system/tcp.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
-import type { StreamEvents } from '../../src/ports/index.ts'
+import type { StreamEvents, StreamPort } from '../../src/ports/index.ts'
 import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { FakeStreams } from '../../src/testing/fake-stream.ts'
 import { freePort } from '../../src/testing/free-port.ts'
 import { isolateLoopback } from '../framework/lab/loopback.ts'
+import { whyNoLinux } from '../framework/skip.ts'
 import { streamContract } from './stream.ts'
+
+const skip = whyNoLinux()
 
 isolateLoopback()
 
@@ -24,21 +27,22 @@ streamContract('fake network', async () => {
   return { left, right: network.host(at), at, closedPort: 1, openPort: 179, until }
 })
 
-for (const [name, streams] of [
-  ['Linux', linuxStreams],
-  ['Node', systemStreams],
-] as const)
+function loopbackContract(name: string, streams: StreamPort): void {
   for (const text of ['127.0.0.1', '::1'])
     streamContract(`${name} on ${text}`, async () => {
       const [closedPort, openPort] = [await freePort(text), await freePort(text)]
       return { left: streams, right: streams, at: parseAddress(text)!, closedPort, openPort, until: waitFor }
     })
+}
+
+loopbackContract('Node', systemStreams)
+describe('the streams of Linux', { skip }, () => loopbackContract('Linux', linuxStreams))
 
 const LOOPBACK = parseAddress('127.0.0.1')!
 const quiet: StreamEvents = { connected() {}, data() {}, drained() {}, closed() {} }
 
 for (const text of ['127.0.0.1', '::1'])
-  test(`TCP MD5 over ${text}: only the right password connects`, async () => {
+  test(`TCP MD5 over ${text}: only the right password connects`, { skip }, async () => {
     const address = parseAddress(text)!
     const port = await freePort(text)
     const keys = [{ address, md5Password: 'secret' }]
@@ -61,7 +65,7 @@ for (const text of ['127.0.0.1', '::1'])
     assert.deepEqual(outcomes, ['secret']) // segments with a wrong signature are dropped
   })
 
-test('TTL security: a connection with a TTL of 254 is not accepted', async () => {
+test('TTL security: a connection with a TTL of 254 is not accepted', { skip }, async () => {
   const port = await freePort('127.0.0.1')
   const accepted: number[] = []
   const server = await linuxStreams.listen({ address: LOOPBACK, port, minTtl: 255 }, stream => {
@@ -76,7 +80,7 @@ test('TTL security: a connection with a TTL of 254 is not accepted', async () =>
   await server.close()
 })
 
-test('source address and interface are used, and errors of socket options are reported', async () => {
+test('source address and interface are used, and errors of socket options are reported', { skip }, async () => {
   const port = await freePort('127.0.0.1')
   const sources: bigint[] = []
   const server = await linuxStreams.listen({ address: LOOPBACK, port }, stream => {
@@ -98,7 +102,7 @@ test('source address and interface are used, and errors of socket options are re
   await server.close()
 })
 
-test('end resets the connection if the peer does not read', async t => {
+test('end resets the connection if the peer does not read', { skip }, async t => {
   const port = await freePort('127.0.0.1')
   let held: Socket | undefined
   const notReading = createServer(socket => {

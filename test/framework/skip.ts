@@ -1,16 +1,41 @@
 /** Reasons to skip tests. In CI only the kernel is a reason; for any other the functions throw. */
-import { existsSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import { isInstalled } from '../../src/lab/tools.ts'
 
+/** CAP_NET_ADMIN and CAP_SYS_ADMIN, as bits of capabilities(7). */
+const NAMESPACE_CAPABILITIES = (1n << 12n) | (1n << 21n)
+
+/** For tests that make native calls, read /proc, or use other addresses of 127.0.0.0/8 than 127.0.0.1. */
+export function whyNoLinux(): string | undefined {
+  return process.platform === 'linux' ? undefined : reported('needs Linux, such as that of the dev container')
+}
+
+/** For tests that create network namespaces. */
 export function whyNoRoot(): string | undefined {
-  return process.getuid?.() === 0 ? undefined : reported('needs root')
+  if (mayCreateNamespaces()) return undefined
+  return whyNoLinux() ?? reported(process.getuid?.() === 0 ? 'needs a privileged container' : 'needs root')
+}
+
+/** In a container that is not privileged, even root may not. */
+export function mayCreateNamespaces(): boolean {
+  if (process.platform !== 'linux') return false
+  const [, effective] = readFileSync('/proc/self/status', 'utf8').match(/^CapEff:\s*(\w+)/m)!
+  return (BigInt(`0x${effective}`) & NAMESPACE_CAPABILITIES) === NAMESPACE_CAPABILITIES
 }
 
 /** Each program is a name that is looked up in PATH, or an absolute path. */
 export function whyNotInstalled(...programs: readonly string[]): string | undefined {
   const missing = programs.filter(program => !(isAbsolute(program) ? existsSync(program) : isInstalled(program)))
   return missing.length === 0 ? undefined : reported(`not installed: ${missing.join(', ')}`)
+}
+
+/** The flavours in deploy/ need Kustomize 5. */
+export function whyNoKustomize(): string | undefined {
+  const { stdout } = spawnSync('kubectl', ['version', '--client'], { encoding: 'utf8' })
+  const major = Number(/^Kustomize Version: v(\d+)/m.exec(stdout ?? '')?.[1])
+  return major >= 5 ? undefined : reported('not installed: kubectl 1.27 or newer')
 }
 
 /** For the tests of tools/kernel/tests.ts. */

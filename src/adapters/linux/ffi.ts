@@ -25,7 +25,18 @@ const SCHED_FIFO = 1
 const SCHED_SETATTR: Readonly<Record<string, number>> = { x64: 314, arm64: 274 }
 const EFD_SEMAPHORE = 1
 
-const libc = koffi.load(null) // the program itself, which links the C library whatever its name
+/**
+ * Other systems lack some of the functions, and have other constants. There a call fails, and not the import, so that
+ * the code which makes no native call can be run and tested.
+ */
+const UNAVAILABLE = {
+  func: (declaration: string) => (): never => {
+    throw new Error(`this native call needs Linux: ${declaration}`)
+  },
+}
+
+// Null is the program itself, which links the C library whatever its name.
+const libc = process.platform === 'linux' ? koffi.load(null) : UNAVAILABLE
 const libcSocket = libc.func('int socket(int domain, int type, int protocol)')
 const libcBind = libc.func('int bind(int fd, const void *address, uint32_t length)')
 const libcSetsockopt = libc.func('int setsockopt(int fd, int level, int name, const void *value, uint32_t length)')

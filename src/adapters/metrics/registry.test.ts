@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../test/framework/skip.ts'
 import { addProcessMetrics, PrometheusMetrics } from './index.ts'
 
 const announced = { name: 'metallb_speaker_announced', help: 'Services announced.', labels: ['service', 'ip'] }
@@ -42,14 +43,22 @@ test('a name belongs to one metric of one kind', () => {
   assert.throws(() => metrics.counter(announced), /metallb_speaker_announced is a gauge, not a counter/)
 })
 
-test('process metrics are read at each scrape', async () => {
+function processMetrics() {
   const metrics = new PrometheusMetrics()
   addProcessMetrics(metrics)
-  const sampleOf = async (name: string) => Number(new RegExp(`^${name} (.*)$`, 'm').exec(await metrics.text())?.[1])
-  assert.ok((await sampleOf('process_resident_memory_bytes')) > 1e6)
+  return async (name: string) => Number(new RegExp(`^${name} (.*)$`, 'm').exec(await metrics.text())?.[1])
+}
+
+test('process metrics count file descriptors', { skip: whyNoLinux() }, async () => {
+  const sampleOf = processMetrics()
   assert.ok((await sampleOf('process_open_fds')) > 2)
   assert.ok((await sampleOf('process_max_fds')) > 2)
-  assert.ok(Math.abs((await sampleOf('process_start_time_seconds')) - Date.now() / 1000) < 60)
+})
+
+test('process metrics are read at each scrape', async () => {
+  const sampleOf = processMetrics()
+  assert.ok((await sampleOf('process_resident_memory_bytes')) > 1e6)
+  assert.ok(Math.abs((await sampleOf('process_start_time_seconds')) - performance.timeOrigin / 1000) < 60)
   const before = await sampleOf('process_cpu_seconds_total')
   while (process.cpuUsage().user + process.cpuUsage().system < before * 1e6 + 20_000) Math.random()
   assert.ok((await sampleOf('process_cpu_seconds_total')) > before)

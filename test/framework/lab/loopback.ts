@@ -1,5 +1,6 @@
 /** Functions for tests with real sockets. */
 import { execFileSync } from 'node:child_process'
+import { mayCreateNamespaces } from '../skip.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
 
 /**
@@ -7,7 +8,7 @@ import { enterFreshNetwork } from './fresh-network.ts'
  * its ports or change its kernel counters. Call it before opening a socket.
  */
 export function isolateLoopback(): void {
-  if (process.getuid?.() !== 0) return
+  if (!mayCreateNamespaces()) return
   enterFreshNetwork()
   execFileSync('ip', ['link', 'set', 'lo', 'up'])
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import type { BfdProfile } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Logger } from '../../../ports/index.ts'
@@ -17,7 +18,7 @@ const thread = new URL(
 )
 const profile: BfdProfile = { name: 'fast', echoMode: false, passiveMode: false }
 
-test('the BFD thread starts with the first session and is used for later ones', async () => {
+test('the BFD thread starts with the first session and is used for later ones', { skip: whyNoLinux() }, async () => {
   const lines: unknown[] = []
   const write = (fields: unknown) => void lines.push(fields)
   const log: Logger = { debug: write, info: write, warn: write, error: write, with: () => log }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Random } from '../../../ports/index.ts'
 import { FakeRandom } from '../../../testing/fake-random.ts'
@@ -21,7 +22,9 @@ async function receiver(address: string): Promise<Socket> {
   return socket
 }
 
-test('two sessions from one address have different source ports, even if a random number comes twice', async t => {
+test('two sessions from one address have different source ports, even if a random number comes twice', {
+  skip: whyNoLinux(),
+}, async t => {
   const chance = new FakeRandom(process.pid)
   let repeated = false
   const ports: number[] = []

@@ -2,11 +2,14 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import { type TestContext, test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { ProbeServer } from '../../http/index.ts'
 import { PollSet } from '../threads/poll-set.ts'
 import { shareProbePort } from './share.ts'
 import { WithHealthz } from './thread.ts'
+
+const skip = whyNoLinux()
 
 const IDLE_TASK = {
   fds: [],
@@ -35,11 +38,11 @@ async function request(t: TestContext, path: string): Promise<{ response: string
   return { response: await text(client.stdout), byMainThread: onConnection.mock.callCount() > 0 }
 }
 
-test('a liveness probe is answered without the main thread', async t => {
+test('a liveness probe is answered without the main thread', { skip }, async t => {
   assert.deepEqual(await request(t, '/healthz'), { response: 'ok 200 0', byMainThread: false })
 })
 
-test('other requests reach the main thread', async t => {
+test('other requests reach the main thread', { skip }, async t => {
   assert.match((await request(t, '/readyz')).response, /caches failed.* 500 0$/s)
   assert.match((await request(t, '/healthz?verbose')).response, /check passed\n 200 0$/)
 })

@@ -2,10 +2,13 @@ import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { type TestContext, test } from 'node:test'
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { LinuxHeartbeats } from './heartbeats.ts'
 import type { FromHeartbeats, ToHeartbeats } from './messages.ts'
+
+const skip = whyNoLinux()
 
 const address = parseAddress('127.0.0.1')!
 
@@ -53,7 +56,7 @@ const turns = async (done: () => boolean) => {
   while (!done()) await new Promise(resolve => setImmediate(resolve))
 }
 
-test('a restarted thread gets the complete state', async t => {
+test('a restarted thread gets the complete state', { skip }, async t => {
   const { heartbeats, first, startThread } = await started(t)
   heartbeats.setStatus({ joining: false, interfaces: ['eth0'] })
   assert.deepEqual(first.kinds(), ['open', 'peers', 'status'])
@@ -64,7 +67,7 @@ test('a restarted thread gets the complete state', async t => {
   await stopped
 })
 
-test('stop waits until the thread has sent its leave packets, then closes the socket', async t => {
+test('stop waits until the thread has sent its leave packets, then closes the socket', { skip }, async t => {
   const { heartbeats, first, isOpen } = await started(t)
   let isStopped = false
   const stopped = heartbeats.stop().then(() => {
@@ -78,7 +81,7 @@ test('stop waits until the thread has sent its leave packets, then closes the so
   assert.equal(isOpen(), false)
 })
 
-test('stop does not wait for a thread that dies, and a restarted one sends nothing', async t => {
+test('stop does not wait for a thread that dies, and a restarted one sends nothing', { skip }, async t => {
   const { heartbeats, first, startThread, isOpen } = await started(t)
   const stopped = heartbeats.stop()
   first.die()
@@ -87,7 +90,7 @@ test('stop does not wait for a thread that dies, and a restarted one sends nothi
   assert.deepEqual(startThread().kinds(), [])
 })
 
-test('a thread that is restarted during stop sends nothing', async t => {
+test('a thread that is restarted during stop sends nothing', { skip }, async t => {
   const { heartbeats, startThread, isOpen } = await started(t)
   const stopped = heartbeats.stop()
   const next = startThread()
@@ -95,7 +98,7 @@ test('a thread that is restarted during stop sends nothing', async t => {
   assert.deepEqual([next.kinds(), isOpen()], [[], false])
 })
 
-test('a thread that needs longer keeps the socket, because its number must not be reused', async t => {
+test('a thread that needs longer keeps the socket, because its number must not be reused', { skip }, async t => {
   const { clock, heartbeats, first, isOpen } = await started(t)
   const stopped = heartbeats.stop()
   clock.advance(500)
@@ -105,7 +108,7 @@ test('a thread that needs longer keeps the socket, because its number must not b
   await turns(() => !isOpen())
 })
 
-test('start fails if the address is not available, and leaves no timers', async () => {
+test('start fails if the address is not available, and leaves no timers', { skip }, async () => {
   const clock = new FakeClock()
   const heartbeats = new LinuxHeartbeats({
     node: 'a',

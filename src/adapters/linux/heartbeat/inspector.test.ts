@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 
 /** Prints whether it is inspected, at the start and for each line that it reads. */
 const PROGRAM = `
@@ -13,7 +14,7 @@ for (const [flag, inspected] of [
   ['--inspect=127.0.0.1:0', true],
   ['--no-warnings', false],
 ] as const)
-  test(`a process started with ${flag} is ${inspected ? '' : 'not '}inspected`, async t => {
+  test(`a process started with ${flag} is ${inspected ? '' : 'not '}inspected`, { skip: whyNoLinux() }, async t => {
     const words = [flag, '--input-type=module', '-e', PROGRAM]
     const child = spawn(process.execPath, words, { stdio: ['pipe', 'pipe', 'ignore'] })
     t.after(() => child.kill('SIGKILL'))

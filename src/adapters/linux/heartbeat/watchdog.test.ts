@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { mainThreadWaitedMs, Watchdog } from './watchdog.ts'
 
 test('a main thread is dead after ten seconds without a sign', () => {
@@ -60,6 +61,9 @@ test('time in which the main thread waits for a processor does not count', () =>
   }
   const dead = deadAt(60_000) ?? 0
   assert.ok(dead >= 17_900 && dead <= 18_100, `${dead} ms`)
+})
+
+test('the kernel says how long the main thread has waited', { skip: whyNoLinux() }, () => {
   assert.ok(mainThreadWaitedMs() > 0)
 })
 

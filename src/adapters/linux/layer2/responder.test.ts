@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
@@ -23,7 +24,9 @@ const thread = new URL(
   `)}`,
 )
 
-test('a responder whose thread was restarted still waits for new owners when it releases its addresses', async t => {
+test('a responder whose thread was restarted still waits for new owners when it releases its addresses', {
+  skip: whyNoLinux(),
+}, async t => {
   let life = 0
   const lives = new EventTarget()
   const responder = new LinuxLayer2Responder({

@@ -2,10 +2,13 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
 import { MessageChannel } from 'node:worker_threads'
+import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { waitFor } from '../../../lab/wait.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { SupervisedWorker } from './supervised-worker.ts'
+
+const skip = whyNoLinux()
 
 /** Sends messages back, dies on request, and ends with the shared number as its last message. */
 const THREAD = `
@@ -59,7 +62,7 @@ function open(t: TestContext, source: string) {
   return { worker, clock, log, events, until, port: port1 }
 }
 
-test('a thread gets its data, exchanges messages, and ends on request', async t => {
+test('a thread gets its data, exchanges messages, and ends on request', { skip }, async t => {
   const { worker, events, until, port, log, clock } = open(t, THREAD)
   worker.run()
   worker.run() // no effect, because it is running
@@ -72,7 +75,9 @@ test('a thread gets its data, exchanges messages, and ends on request', async t 
   assert.deepEqual([worker.isRunning, worker.isRestarting, clock.armed, log.lines], [false, false, 0, []])
 })
 
-test('a thread that dies at its start is restarted with growing delays, and each death is logged', async t => {
+test('a thread that dies at its start is restarted with growing delays, and each death is logged', {
+  skip,
+}, async t => {
   const { worker, clock, log, until } = open(t, STILLBORN)
   worker.run()
   const pauses: (number | undefined)[] = []
@@ -92,7 +97,7 @@ test('a thread that dies at its start is restarted with growing delays, and each
   assert.deepEqual(log.lines.slice(0, 9), Array(9).fill(line))
 })
 
-test('after a long run the next restart comes soon', async t => {
+test('after a long run the next restart comes soon', { skip }, async t => {
   const { worker, clock, until } = open(t, THREAD)
   worker.run()
   for (const [deaths, livedMs, pause] of [
@@ -109,7 +114,7 @@ test('after a long run the next restart comes soon', async t => {
   }
 })
 
-test('messages to a dead thread are dropped', async t => {
+test('messages to a dead thread are dropped', { skip }, async t => {
   const { worker, clock, events, until } = open(t, THREAD)
   worker.post('before it ran')
   worker.run()
@@ -122,7 +127,7 @@ test('messages to a dead thread are dropped', async t => {
   assert.deepEqual(events, ['started true', 'died', 'started true', 'afterwards'])
 })
 
-test('a stop cancels a scheduled restart', async t => {
+test('a stop cancels a scheduled restart', { skip }, async t => {
   const { worker, clock, events, until } = open(t, THREAD)
   worker.run()
   worker.post('die')
