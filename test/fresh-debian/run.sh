@@ -99,8 +99,7 @@ mkdir -p "$folder"
 exec 9>"$folder/lock"
 flock --nonblock 9 || stop "another run uses $folder"
 
-if [ -z "$again" ]; then make_fresh_system; fi
-[ -d "$system" ] || stop "no run has left a system in $folder: run this without --again first"
+if [[ -z $again || ! -d $system ]]; then make_fresh_system; fi
 copy_network_settings "$system"
 check_out_last_commit
 
