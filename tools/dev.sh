@@ -10,7 +10,7 @@ prepare_lab() {
 generate() {
   [ -f "tools/generate-${1:-}.ts" ] ||
     stop "name what to generate, one of:" $(basename -s .ts tools/generate-*.ts | cut -d- -f2-)
-  if [ "$1" = manifests ]; then hash helm kubectl 2>/dev/null || install_kubernetes; fi
+  if [ "$1" = manifests ]; then has_version 3.0 helm version && has_recent_kubectl || install_kubernetes; fi
   node "tools/generate-$1.ts" "${@:2}"
 }
 

@@ -5,6 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseAllDocuments, stringify } from 'yaml'
+import { PATH } from '../test/framework/programs.ts'
 import { filesOfChart } from './manifests/files.ts'
 import { chartWithVersion, VERSION, withImages } from './manifests/version.ts'
 
@@ -54,8 +55,9 @@ for (const [file, objects] of Object.entries(filesOfChart())) {
   update(file, note('helm/metallb') + documents.join('---\n'))
 }
 
+const env = { ...process.env, PATH }
 for (const [name, flavour] of Object.entries(ALL_IN_ONE)) {
   const file = `all-in-one/${name}`
-  const wanted = note(flavour) + execFileSync('kubectl', ['kustomize', pathOf(flavour)], { encoding: 'utf8' })
+  const wanted = note(flavour) + execFileSync('kubectl', ['kustomize', pathOf(flavour)], { encoding: 'utf8', env })
   update(file, wanted, isSame(read(file), wanted))
 }

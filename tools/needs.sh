@@ -2,14 +2,6 @@
 # shellcheck shell=bash
 source "$(dirname "${BASH_SOURCE[0]}")/setup.sh"
 
-install_for_quick() {
-  if as_root && [ "$(uname)" = Linux ]; then
-    install_for_lab
-  else
-    echo "metallb: without Linux and root, the tests that need network namespaces are skipped, and named at the end"
-  fi
-}
-
 install_for_lab() {
   as_root || stop "this starts network namespaces: run it as root"
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \

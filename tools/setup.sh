@@ -54,8 +54,10 @@ has_version() {
 }
 
 # The flavours in deploy/ need Kustomize 5, which came with kubectl 1.27. Debian 12 has kubectl 1.20.
+has_recent_kubectl() { has_version 1.27 kubectl version --client; }
+
 install_kubectl() {
-  if has_version 1.27 kubectl version --client; then return 0; fi
+  if has_recent_kubectl; then return 0; fi
   (unpack_debian_13 kubectl kubectl) || stop "the kubectl of Debian 13 could not be unpacked: see the message above"
   # This folder is first in the PATH of every npm script, and the machine's own kubectl stays as it is.
   ln -sf "$CACHE/kubectl/usr/bin/kubectl" node_modules/.bin/kubectl
