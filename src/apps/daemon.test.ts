@@ -15,7 +15,8 @@ writeFileSync(kubeconfig, 'kind: Config\ncurrent-context: nowhere\n')
 function run(line: string) {
   const words = line.split(' ')
   const settings = words.filter(word => /^[A-Z_]+=/.test(word)).map(word => word.split('=', 2))
-  const env = { PATH: process.env.PATH, HOME: directory, ...Object.fromEntries(settings) }
+  const { PATH, NODE_COMPILE_CACHE } = process.env
+  const env = { PATH, NODE_COMPILE_CACHE, HOME: directory, ...Object.fromEntries(settings) }
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...words.slice(settings.length)], {
     encoding: 'utf8',
     env,

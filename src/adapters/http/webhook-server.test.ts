@@ -99,17 +99,19 @@ test('no request is lost while the certificate is renewed 5 times', async t => {
   const kept = new Agent({ keepAlive: true, maxSockets: 8 })
   t.after(() => kept.destroy())
   const serials = new Set<string>()
-  let done = 0
-  const worker = async (agent?: Agent): Promise<void> => {
-    while (done < 500) {
-      const which = done++
-      if (which > 0 && which % 90 === 0) server.use(pairs[which / 90 - 1]!)
-      const body = JSON.stringify({ which })
-      const { status, text } = await post(server.port, body, { agent, serial: serial => void serials.add(serial) })
-      assert.deepEqual([status, text], [200, body])
-    }
+  let sent = 0
+  const ask = async (agent?: Agent): Promise<void> => {
+    const body = JSON.stringify({ which: sent++ })
+    const { status, text } = await post(server.port, body, { agent, serial: serial => void serials.add(serial) })
+    assert.deepEqual([status, text], [200, body])
   }
-  await Promise.all([worker(), worker(), worker(), worker(), worker(kept), worker(kept)])
+  for (const pair of pairs) {
+    // Half of the requests use open connections. The certificate changes while most are under way.
+    const running = Array.from({ length: 20 }, (_, index) => ask(index % 2 === 0 ? kept : undefined))
+    await Promise.race(running)
+    server.use(pair)
+    await Promise.all([...running, ask(kept), ask()])
+  }
   assert.equal(serials.size, 6)
 })
 

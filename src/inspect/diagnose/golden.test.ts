@@ -57,11 +57,18 @@ function linesOf(diagnosis: Diagnosis, layout: Layout): string[] {
 
 const NAMES = caseNames()
 
+const diagnoses = new Map<string, Diagnosis>()
+
+function diagnosisOf(name: string): Diagnosis {
+  if (!diagnoses.has(name)) diagnoses.set(name, diagnose(recordingOf(name)))
+  return diagnoses.get(name)!
+}
+
 test('there are golden cases', () => assert.ok(NAMES.length > 0))
 
 for (const name of NAMES)
   test(`golden case ${name}`, () => {
-    const diagnosis = diagnose(recordingOf(name))
+    const diagnosis = diagnosisOf(name)
     const [short, verbose] = [linesOf(diagnosis, {}), linesOf(diagnosis, { isVerbose: true })]
     const more = verbose.filter(line => !short.some(shown => shown.endsWith(line.trim())) && !line.startsWith('✓'))
     const text = [...short, '', '--- more with --verbose', ...more, '', '--- codes', codesOf(diagnosis), ''].join('\n')
@@ -70,9 +77,7 @@ for (const name of NAMES)
   })
 
 test('every problem has a golden case', () => {
-  const found = new Set<unknown>(
-    NAMES.flatMap(name => diagnose(recordingOf(name)).checks.map(({ problem }) => problem)),
-  )
+  const found = new Set<unknown>(NAMES.flatMap(name => diagnosisOf(name).checks.map(({ problem }) => problem)))
   const missing = [...PROBLEMS.values()].filter(({ code, check }) => check !== 'overview' && !found.has(code))
   assert.deepEqual(
     missing.map(({ code }) => code),
