@@ -25,7 +25,7 @@ done
 [[ $# = 0 && $busy =~ ^[0-9]+$ ]] || usage
 
 folder=$CACHE/fresh-debian/$suite
-# Is made once. Each run gets a copy of it.
+# The minimal system is made once, and each run gets a copy of it. Remove the folder to have it made again.
 minimal=$folder/minimal
 system=$folder/system
 
@@ -58,8 +58,11 @@ copy_network_settings() {
 make_minimal_system() {
   local root=$minimal.new mirror
   echo "metallb: making a minimal Debian $suite in $minimal (debootstrap)"
-  install_debian debootstrap=debootstrap
-  mirror=$(debian_mirror)
+  {
+    flock 8 # apt fails while another run uses it
+    install_debian debootstrap=debootstrap
+    mirror=$(debian_mirror)
+  } 8<"$CACHE/fresh-debian"
   rm -rf --one-file-system "$root"
   debootstrap --variant=minbase --include=ca-certificates "$suite" "$root" "$mirror" >/dev/null ||
     stop "debootstrap failed: see $root/debootstrap/debootstrap.log"
