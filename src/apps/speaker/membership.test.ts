@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { whyNoLinux } from '../../../test/framework/skip.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
 import { pods } from '../../api/index.ts'
@@ -67,7 +68,7 @@ for (const [what, flag, other, why] of [
   ['memberlist', 'ml-bindport', 'heartbeat-port=0', /EADDRINUSE/],
   ['heartbeats', 'heartbeat-port', 'ml-bindport=', /heartbeats: UDP port \d+: bind: EADDRINUSE/],
 ] as const)
-  test(`a port of ${what} that is in use ends the start, and the error names it`, async t => {
+  test(`a port of ${what} that is in use ends the start, and the error names it`, { skip: whyNoLinux() }, async t => {
     const taken = await openUdp({ address: LOOPBACK, port: 0 })
     t.after(() => taken.close())
     const flags = parse([
