@@ -1,7 +1,7 @@
 // Measures the time to answer ARP requests while thousands of addresses are added to an interface of the node and
-// removed again. kube-proxy does that in IPVS mode: it adds the addresses of all Services to kube-ipvs0. The client
-// sends one request at a time. Target: every answer within 100 ms. Needs root. Run: npm run bench -- address-burst
-// [ADDRESSES, 20000]
+// removed again. kube-proxy does that in IPVS mode: it adds the addresses of all Services to kube-ipvs0. Then 30
+// interfaces are removed at once, whose sockets the speaker closes. The client sends one request at a time.
+// Target: every answer within 100 ms. Needs root. Run: npm run bench -- address-burst [ADDRESSES, 20000]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
@@ -12,6 +12,7 @@ import { buildSegment, Client, Node, tearDown } from '../test/framework/lab/arp-
 const TARGET_MS = 100
 const VIP = '10.77.0.240'
 const QUIET_MS = 3000
+const INTERFACES = 30
 const count = Number(process.argv[2] ?? 20_000)
 
 buildSegment()
@@ -25,16 +26,30 @@ try {
   results['addresses added'] = await measureDuring(change('add'))
   results.between = await measureDuring(sleep(QUIET_MS))
   results['addresses removed'] = await measureDuring(change('del'))
+  await addInterfaces()
+  results['interfaces removed'] = await measureDuring(Promise.all([runIp(['link del group 1']), sleep(QUIET_MS)]))
 } finally {
   await tearDown()
 }
 report()
 
-async function change(what: 'add' | 'del'): Promise<void> {
+function change(what: 'add' | 'del'): Promise<void> {
+  const addressOf = (index: number) => `10.${100 + (index >> 16)}.${(index >> 8) & 255}.${index & 255}/32`
+  return runIp(Array.from({ length: count }, (_, index) => `addr ${what} ${addressOf(index)} dev lo`))
+}
+
+async function addInterfaces(): Promise<void> {
+  const pairs = Array.from({ length: INTERFACES / 2 }, (_, index) => [
+    `link add left${index} group 1 up type veth peer name right${index}`,
+    `link set right${index} up`,
+  ])
+  await runIp(pairs.flat())
+  await sleep(QUIET_MS) // IPv6 checks their addresses first
+}
+
+async function runIp(commands: readonly string[]): Promise<void> {
   const ip = spawn('ip', ['-n', node.namespace, '-batch', '-'], { stdio: ['pipe', 'ignore', 'inherit'] })
-  for (let index = 0; index < count; index++)
-    ip.stdin.write(`addr ${what} 10.${100 + (index >> 16)}.${(index >> 8) & 255}.${index & 255}/32 dev lo\n`)
-  ip.stdin.end()
+  ip.stdin.end(commands.join('\n'))
   await once(ip, 'exit')
 }
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/sockets/packet-socket.ts'
@@ -81,6 +82,25 @@ test('veth pair: frames arrive again after the interface was down', { skip }, as
   assert.equal(length, 60)
   pair.left.close()
   pair.right.close()
+})
+
+test('veth pair: the thread that closes sockets does not sleep until the kernel has released them', {
+  skip,
+}, async () => {
+  const sleeps = () =>
+    Number(/^voluntary_ctxt_switches:\s+(\d+)/m.exec(readFileSync('/proc/thread-self/status', 'utf8'))![1])
+  const descriptorsAndThreads = () => ['fd', 'task'].map(what => readdirSync(`/proc/self/${what}`).length)
+  const [descriptors = 0, threads = 0] = descriptorsAndThreads()
+  const sockets = Array.from({ length: 30 }, vethPair).flatMap(({ left, right }) => [left, right])
+  const before = sleeps()
+  for (const socket of sockets) socket.close()
+  const slept = sleeps() - before
+  assert.ok(slept < sockets.length / 2, `slept ${slept} times`)
+  const areGone = () => {
+    const [descriptorsNow = 0, threadsNow = 0] = descriptorsAndThreads()
+    return descriptorsNow <= descriptors && threadsNow <= threads
+  }
+  await waitFor(areGone, 'the sockets and their threads to be gone')
 })
 
 test('veth pair: opening an interface that does not exist fails with ENODEV', { skip }, () => {

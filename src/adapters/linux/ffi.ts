@@ -45,6 +45,11 @@ const libcGetsockopt = libc.func(
 )
 const libcAccept = libc.func('int accept4(int fd, void *address, void *length, int flags)')
 const libcClose = libc.func('int close(int fd)')
+const libcDlsym = libc.func('void *dlsym(void *library, const char *name)')
+const libcStartThread = libc.func(
+  'int pthread_create(_Out_ uintptr_t *thread, const void *attributes, void *run, intptr_t argument)',
+)
+const libcDetachThread = libc.func('int pthread_detach(uintptr_t thread)')
 const libcEventfd = libc.func('int eventfd(unsigned int value, int flags)')
 const libcSyscall = libc.func('long syscall(long number, int pid, const void *attributes, unsigned int flags)')
 const libcExit = libc.func('void _exit(int status)')
@@ -143,6 +148,17 @@ export function getsockopt(fd: number, level: number, name: number, value: Uint8
 
 export function close(fd: number): void {
   libcClose(fd)
+}
+
+/**
+ * For sockets whose `close` sleeps. That of a packet socket waits until no processor uses it (synchronize_net), which
+ * takes 10 to 20 ms. So libc's `close` runs as a thread of its own, which ends with it. Node's thread pool would need
+ * an event loop, and the layer 2 and BFD threads run none.
+ */
+export function closeInBackground(fd: number): void {
+  const thread = [0]
+  if (libcStartThread(thread, null, libcDlsym(null, 'close'), fd) === 0) libcDetachThread(thread[0])
+  else close(fd) // the process may not have more threads
 }
 
 /** A counter that stays readable until it was read as often as 1 was written to it. */

@@ -2,7 +2,7 @@
 import { endianness } from 'node:os'
 import { macFromBytes } from '../../../core/ip/index.ts'
 import type { Capture, CaptureFilter } from '../../../ports/index.ts'
-import { AF_PACKET, bind, close, MSG_DONTWAIT, recvfrom, SOCK_DGRAM, socket } from '../ffi.ts'
+import { AF_PACKET, bind, closeInBackground, MSG_DONTWAIT, recvfrom, SOCK_DGRAM, socket } from '../ffi.ts'
 import { CAPTURED_BYTES, captureProgram, OUTGOING, type PacketOrigin, readCaptured } from './capture-format.ts'
 import { attachFilter, droppedBy, type Instruction, linkLayerAddress } from './packet-socket.ts'
 import { growReceiveBuffer } from './socket-options.ts'
@@ -28,10 +28,10 @@ export function listen<T>(program: readonly Instruction[], parse: Parser<T>, buf
     if (bufferBytes !== undefined) growReceiveBuffer(fd, bufferBytes)
     bind(fd, linkLayerAddress(EVERY_INTERFACE, EVERY_TYPE))
   } catch (error) {
-    close(fd)
+    closeInBackground(fd)
     throw error
   }
-  return { read: () => readFrom(fd, parse), hasDropped: () => droppedBy(fd) > 0, close: () => close(fd) }
+  return { read: () => readFrom(fd, parse), hasDropped: () => droppedBy(fd) > 0, close: () => closeInBackground(fd) }
 }
 
 function readFrom<T>(fd: number, parse: Parser<T>): T[] {

@@ -5,7 +5,7 @@
 import { endianness } from 'node:os'
 import { ETHERTYPE_IPV6 } from '../../../protocols/ethernet/index.ts'
 import { ADVERTISEMENT, bytesOf, SOLICITATION, solicitedNode } from '../../../protocols/ndp/index.ts'
-import { AF_INET6, close, ERRNO, SOCK_DGRAM, SystemError, setsockopt, socket } from '../ffi.ts'
+import { AF_INET6, closeInBackground, ERRNO, SOCK_DGRAM, SystemError, setsockopt, socket } from '../ffi.ts'
 import { icmpv6Frames, PacketSocket } from './packet-socket.ts'
 
 const IPPROTO_IPV6 = 41
@@ -49,7 +49,8 @@ export class NdpSocket extends PacketSocket {
 
   override close(): void {
     super.close()
-    for (const fd of this.#members.splice(0)) close(fd)
+    // Leaving a group waits for the lock that the kernel holds while it removes interfaces.
+    for (const fd of this.#members.splice(0)) closeInBackground(fd)
     this.#memberships.clear()
   }
 

@@ -5,7 +5,7 @@ import {
   AF_PACKET,
   addressOf,
   bind,
-  close,
+  closeInBackground,
   errno,
   getsockopt,
   MSG_DONTWAIT,
@@ -90,7 +90,7 @@ export class PacketSocket implements Link {
       growReceiveBuffer(this.#fd, RECEIVE_BUFFER)
       bind(this.#fd, linkLayerAddress(interfaceIndex, etherType))
     } catch (error) {
-      close(this.#fd)
+      closeInBackground(this.#fd)
       throw error
     }
   }
@@ -115,7 +115,7 @@ export class PacketSocket implements Link {
 
   /** Safe to call twice, although the number of the descriptor may have been reused. */
   close(): void {
-    if (this.#fd >= 0) close(this.#fd)
+    if (this.#fd >= 0) closeInBackground(this.#fd)
     this.#fd = -1
   }
 }

@@ -1,7 +1,7 @@
 /** Test packets on all interfaces, by packet sockets: packet(7). Needs CAP_NET_RAW only. */
 
 import type { KernelDrops, PacketTrace, Tracing } from '../../../ports/index.ts'
-import { AF_PACKET, close, MSG_DONTWAIT, SOCK_RAW, sendto, socket } from '../ffi.ts'
+import { AF_PACKET, closeInBackground, MSG_DONTWAIT, SOCK_RAW, sendto, socket } from '../ffi.ts'
 import { listNeighbors, listQueues } from '../netlink/forwarding-tables.ts'
 import { readIfThere } from '../netlink/node-network.ts'
 import { queryKernel } from '../netlink/route-query.ts'
@@ -32,7 +32,7 @@ function open(): PacketTrace {
     },
     close() {
       capture.close()
-      if (sender !== undefined) close(sender)
+      if (sender !== undefined) closeInBackground(sender)
     },
   }
 }
