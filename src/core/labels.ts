@@ -69,17 +69,25 @@ export function formatRequirement({ key, operator, values = [] }: SelectorRequir
 /** The maximum length of a label value. */
 const MAX_LABEL_VALUE = 63
 
+const LABEL_VALUE = /^([a-z\d]([\w.-]*[a-z\d])?)?$/i
+
 /**
- * The name as a label value. If it is too long, its beginning and a hash. The same name always gives the same value.
+ * The name as a label value. If it is too long or has other characters, a part of it and a hash. The same name always
+ * gives the same value.
  */
 export function labelValue(name: string): string {
-  return shortenName(name, MAX_LABEL_VALUE)
+  const allowed = LABEL_VALUE.test(name) ? name : [...(name.match(/[a-z\d]+/gi) ?? []), hashOf(name)].join('-')
+  return shortenName(allowed, MAX_LABEL_VALUE)
 }
 
 /** The name, or its beginning and a hash if it is longer than `max`. */
 export function shortenName(name: string, max: number): string {
   if (name.length <= max) return name
-  return `${name.slice(0, max - 9)}-${fnv1aOfText(name).toString(16).padStart(8, '0')}`
+  return `${name.slice(0, max - 9)}-${hashOf(name)}`
+}
+
+function hashOf(name: string): string {
+  return fnv1aOfText(name).toString(16).padStart(8, '0')
 }
 
 /** The label keys that the selectors look at. */

@@ -6,7 +6,7 @@ import { systemRandom as random } from '../../src/adapters/system/random.ts'
 import { BgpProtocol, GatewayPeers, NativeSessions, Rib, type Routers } from '../../src/control/speaker/bgp/index.ts'
 import type { ServiceRoute } from '../../src/core/announcement/index.ts'
 import type { BfdProfile, ConfiguredPeer, Peer } from '../../src/core/config/index.ts'
-import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
+import { type Address, parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import type { Interfaces, Liveness } from '../../src/ports/index.ts'
 import { FakeRecorder } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
@@ -45,6 +45,8 @@ export interface SpeakerOptions {
   readonly complete?: boolean
   /** Whether routers can connect to port 179. */
   readonly listens?: boolean
+  /** Default: all. */
+  readonly listenAddress?: Address
   /** Default: eth0 with both of our addresses. */
   readonly interfaces?: Interfaces
   readonly routers?: Routers
@@ -65,7 +67,7 @@ export class BgpSpeaker {
     const context = {
       node: 'node-a',
       namespace: 'metallb-system',
-      ...(listens && { listenAt: { port: 179 } }),
+      ...(listens && { listenAt: { port: 179, address: options.listenAddress } }),
       ...(routers && { routers }),
       ...(liveness && { liveness }),
       ...seams,

@@ -2,12 +2,14 @@ import { connect, type Socket } from 'node:net'
 import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls'
 import { formatAddress } from '../../core/ip/index.ts'
 import type { PortProbe } from '../../ports/index.ts'
+import { dialOnLink } from './link-scope.ts'
 
 let secureContext: SecureContext | undefined
 
 export const systemPortProbe: PortProbe = ({ address, scope, port, protocol }, answered) => {
-  const host = scope === undefined ? formatAddress(address) : `${formatAddress(address)}%${scope}`
+  const host = formatAddress(address)
   const socket = protocol === 'tls' ? handshake(host, port) : requestHealth(host, port)
+  dialOnLink(socket, scope)
   socket.once('connect', () => answered('accepted'))
   // The server closes after it has read everything. Kubelet would log a handshake that the client cuts short.
   socket.once('end', () => answered('responded'))

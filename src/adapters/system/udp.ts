@@ -1,4 +1,5 @@
 import { createSocket } from 'node:dgram'
+import { lookup } from 'node:dns'
 import { isIP, isIPv6 } from 'node:net'
 import type { DatagramSocket } from '../../ports/index.ts'
 
@@ -21,6 +22,8 @@ export async function openUdp(options: UdpOptions): Promise<DatagramSocket & { r
   const socket = createSocket({
     type: isIPv6(address) ? 'udp6' : 'udp4',
     ipv6Only: isIPv6(address) && linkTtl !== undefined,
+    // Node takes `fe80::1%to_tor` for a host name because of the underscore, and its lookup loses the zone.
+    lookup: (host, family, found) => (host.includes('%') ? found(null, host, 6) : lookup(host, family, found)),
   })
   await new Promise<void>((resolve, reject) => {
     socket.once('error', reject)

@@ -22,6 +22,13 @@ test('a link-local peer names its link as a zone, or as its interface', () => {
     assert.deepEqual(parse([spec]), { endpoint: { address: parseAddress('fe80::1'), zone: 'eth1' }, text: '' })
 })
 
+test('every name that Linux allows for an interface is a zone', () => {
+  for (const zone of ['to_tor', 'bond0.10', 'tor-a', '7', 'up@tor', 'lan_', 'a+b', 'fifteen-letters'])
+    assert.deepEqual(parse([{ peerAddress: `fe80::1%${zone}` }]).endpoint, { address: parseAddress('fe80::1'), zone })
+  for (const zone of ['.', '..', 'a/b', 'eth0:1', 'a b', 'a%b', 'a\0', 'sixteen-letters1'])
+    assert.match(parse([{ peerAddress: `fe80::1%${zone}` }]).text, /is not the name of an interface/)
+})
+
 const CASES: [specs: object[], problems: RegExp, mode?: BgpMode][] = [
   [[{ peerAddress: 'fe80::1' }], /^warning .* names no link: write fe80::1%INTERFACE/],
   [[{ peerAddress: 'fe80::1%' }], /^error .*"" is not the name of an interface/],

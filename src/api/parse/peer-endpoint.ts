@@ -5,8 +5,8 @@ import { isLinkLocal, parseAddress, splitZone } from '../../core/ip/index.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 
-/** Linux allows 15 characters. The name also ends the value of a label of the BGPSessionState. */
-const ZONE = /^[\w.-]{0,14}[a-z\d]$/i
+/** The names that Linux allows for an interface, without control characters. */
+const ZONE = /^(?!\.\.?$)[^\s/:%\p{C}]{1,15}$/u
 
 export function endpointOf(spec: NonNullable<BGPPeerResource['spec']>, on: ObjectReport): Peer['endpoint'] {
   const { peerAddress = '', interface: name = '' } = spec

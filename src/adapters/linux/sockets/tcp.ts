@@ -5,6 +5,7 @@
 import { Server, Socket, type SocketConstructorOpts } from 'node:net'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { Stream, StreamAdjustment, StreamListenOptions, StreamPort, StreamTarget } from '../../../ports/index.ts'
+import { dialOnLink } from '../../system/link-scope.ts'
 import { acceptOn, streamOf } from '../../system/socket-stream.ts'
 import { bind, close, SOCK_STREAM, setsockopt, socket } from '../ffi.ts'
 import { queryKernel } from '../netlink/route-query.ts'
@@ -38,8 +39,8 @@ export const linuxStreams: StreamPort = {
     made.once('connect', () => {
       if (!over) events.connected()
     })
-    const host = scope === undefined ? formatAddress(address) : `${formatAddress(address)}%${scope}`
-    made.connect({ host, port })
+    made.connect({ host: formatAddress(address), port })
+    dialOnLink(made, scope)
     const end = (how: 'end' | 'destroy') => () => {
       over = true
       if (made.connecting) stream.destroy()
@@ -80,8 +81,12 @@ export const linuxStreams: StreamPort = {
       },
     }
   },
-  sourceFor: ({ address, scope, device = scope }) =>
-    queryKernel(query => query.source(address, device === undefined ? undefined : query.link(device).index)),
+  sourceFor: target => {
+    const device = deviceOf(target)
+    return queryKernel(query =>
+      query.source(target.address, device === undefined ? undefined : query.link(device).index),
+    )
+  },
   signatureFaults,
 }
 
@@ -131,11 +136,16 @@ interface Prepared {
   readonly signatures: Signatures
 }
 
+/** A link-local source can be bound only on a socket that has its interface. The interface implies its VRF. */
+function deviceOf({ scope, device }: StreamTarget): string | undefined {
+  return scope ?? device
+}
+
 /** Prepares a socket to connect. The key must be set before the first segment. @throws SystemError */
 function dialling(target: StreamTarget): Prepared {
   const { address, source, md5Password, aoKeys } = target
   return prepared(address.family, false, (fd, signatures) => {
-    applyTraits(fd, address.family, target)
+    applyTraits(fd, address.family, { ...target, device: deviceOf(target) })
     signatures.change({ address, md5Password, aoKeys })
     if (source !== undefined) bind(fd, socketAddress(source, 0))
   })

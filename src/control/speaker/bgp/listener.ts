@@ -1,5 +1,5 @@
 /** Accepts connections that routers open, from configured peers only. */
-import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isLinkLocal } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
 import { SourceLimit } from '../../../core/source-limit.ts'
 import {
@@ -127,8 +127,10 @@ export class Listener {
     const places = new Map<string, Place>()
     for (const { target } of this.#peers())
       for (const address of this.#at.address ? [this.#at.address] : ANY)
-        if (address.family === target.address.family)
-          places.set(`${address.family} ${target.device ?? ''}`, { address, device: target.device })
+        if (address.family === target.address.family) {
+          const device = deviceFor(address, target)
+          places.set(`${address.family} ${device ?? ''}`, { address, device })
+        }
     return places
   }
 
@@ -219,5 +221,10 @@ export class Listener {
 }
 
 function isFrom({ address, device }: Place, target: StreamTarget): boolean {
-  return address.family === target.address.family && device === target.device
+  return address.family === target.address.family && device === deviceFor(address, target)
+}
+
+/** A link-local address can be bound only together with its interface, which is that of the peer. */
+function deviceFor(local: Address, { scope, device }: StreamTarget): string | undefined {
+  return (isLinkLocal(local) ? scope : undefined) ?? device
 }

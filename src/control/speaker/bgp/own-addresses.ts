@@ -10,6 +10,11 @@ export function interfaceOf(address: Address, interfaces: readonly NetworkInterf
   return interfaces.find(one => one.addresses.some(({ address: own }) => sameAddress(own, address)))
 }
 
+/** The name of the interface, if the address is link-local: a socket cannot be bound to such an address without it. */
+export function scopeOf(own: Address, interfaces: readonly NetworkInterface[]): string | undefined {
+  return isLinkLocal(own) ? interfaceOf(own, interfaces)?.name : undefined
+}
+
 /** Whether an interface has an address of the same network. */
 export function isOnLink(peer: Address, interfaces: readonly NetworkInterface[]): boolean {
   const bits = BITS[peer.family]

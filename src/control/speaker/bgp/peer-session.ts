@@ -13,7 +13,7 @@ import {
 import type { BfdTest, RouterTest, SessionCause, SessionView } from '../../../speaker-api/index.ts'
 import type { WatchedPeer } from './bfd-state.ts'
 import { isSame, restartReasons, type SessionNeeds } from './changes.ts'
-import { interfaceOf, isOnLink, localAddresses } from './own-addresses.ts'
+import { interfaceOf, isOnLink, localAddresses, scopeOf } from './own-addresses.ts'
 import type { PeerContext } from './peer-context.ts'
 import { PeerWatch } from './peer-watch.ts'
 import { identify } from './router-id.ts'
@@ -28,7 +28,7 @@ import {
   settingsOf,
   targetOf,
 } from './settings.ts'
-import { dialFrom } from './source.ts'
+import { dialFrom, withSource } from './source.ts'
 
 /** How often the message counters are read. */
 const SHOW_MS = 5000
@@ -92,10 +92,11 @@ export class PeerSession {
   async test(): Promise<RouterTest | undefined> {
     const { name, passive, sourceAddress } = this.#peer
     if (passive || this.#lost !== undefined) return undefined
-    const source = sourceAddress && interfaceOf(sourceAddress, this.#interfaces()) ? sourceAddress : undefined
+    const hasSource = sourceAddress !== undefined && interfaceOf(sourceAddress, this.#interfaces()) !== undefined
+    const target = hasSource ? withSource(this.target, sourceAddress, this.#interfaces()) : this.target
     // After many failures the next attempt may be minutes away, and the router's answer to it says more than any test.
     if (this.status.state === 'idle') await this.#tryNow()
-    const test = await testRouter(name, { ...this.target, source }, () => this.status.state, this.#context)
+    const test = await testRouter(name, target, () => this.status.state, this.#context)
     return { ...test, endedBy: this.#report.history.endedBy }
   }
 
@@ -235,7 +236,7 @@ export class PeerSession {
   }
 
   #make(): Session {
-    const { node, clock, random, streams, interfaces } = this.#context
+    const { node, clock, random, streams } = this.#context
     const { address } = this.#peer.endpoint
     const needs = () => this.#needs(this.#peer)
     const options: SessionOptions = {
@@ -257,7 +258,7 @@ export class PeerSession {
         streams: dialFrom(
           () => this.#peer.sourceAddress,
           streams,
-          interfaces,
+          () => this.#interfaces(),
           error => this.#report.noSource(error),
         ),
       },
@@ -309,7 +310,7 @@ export class PeerSession {
     const local = this.#localAddress()
     if (local === undefined && this.bfd.target !== undefined) return // the route is gone for now
     const { address } = this.#peer.endpoint
-    const device = linkOf(this.#peer) ?? this.#peer.vrf
+    const device = linkOf(this.#peer) ?? (local && scopeOf(local, this.#interfaces())) ?? this.#peer.vrf
     const target = { peer: address, local, multihop: this.#isMultihop() }
     this.#watch.follow({ ...target, ...(device && { interface: device }) })
   }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpSessionStates } from '../../../api/index.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
+import { parseAddress, splitZone } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { KubeError, type LivenessState } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -37,9 +37,10 @@ class Bench {
 
   seen() {
     return [...this.sessions].map(([name, { state, bfd, vrf, at = name }]) => {
-      const address = parseAddress(at)
+      const { address: text, zone } = splitZone(at)
+      const address = parseAddress(text)
       return {
-        peer: { endpoint: address ? { address } : { interface: at }, ...(vrf && { vrf }) },
+        peer: { endpoint: address ? { address, zone } : { interface: at }, ...(vrf && { vrf }) },
         status: { state } as SeenSession['status'],
         bfd: bfd && { state: bfd },
       }
@@ -210,4 +211,14 @@ test('a timer runs only while there are sessions or objects', async () => {
   bench.sessions.clear()
   await bench.later(1000)
   assert.deepEqual([bench.objects().length, bench.clock.armed], [0, 0])
+})
+
+test('an interface whose name is no label value is in the status as it is, and in the label with a hash', async () => {
+  const bench = new Bench()
+  bench.sessions.set('fe80::1%up@tor', { state: 'established' })
+  await bench.run(70_000)
+  const [{ metadata, status } = assert.fail('no object')] = bench.objects()
+  assert.equal(status?.peer, 'fe80-0000-0000-0000-0000-0000-0000-0001.up@tor')
+  assert.match(metadata.labels?.['frrk8s.metallb.io/peer'] ?? '', /^fe80(-0000){6}-0001-up-tor-[\da-f]{8}$/)
+  assert.equal(bench.writes(), 2, 'the object is found again after the next list')
 })

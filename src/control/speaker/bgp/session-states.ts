@@ -185,7 +185,12 @@ export class SessionStateWriter implements Task {
   }
 
   #labels({ peer, vrf }: Status): Record<string, string> {
-    return { [NODE_LABEL]: this.#label, [PEER_LABEL]: peer, [VRF_LABEL]: vrf, [WRITER_LABEL]: WRITER }
+    return {
+      [NODE_LABEL]: this.#label,
+      [PEER_LABEL]: labelValue(peer),
+      [VRF_LABEL]: labelValue(vrf),
+      [WRITER_LABEL]: WRITER,
+    }
   }
 
   async #delete(key: string, { metadata: { name, namespace } }: BGPSessionStateResource): Promise<void> {
@@ -220,7 +225,7 @@ function desiredStatuses(sessions: Iterable<SeenSession>, node: string): Map<str
   const desired = new Map<string, Status>()
   for (const session of sessions) {
     const status = statusOf(session, node)
-    const key = `${status.vrf} ${status.peer}`
+    const key = `${labelValue(status.vrf)} ${labelValue(status.peer)}`
     if ((desired.get(key)?.bgpStatus ?? 'Established') === 'Established') desired.set(key, status)
   }
   return desired

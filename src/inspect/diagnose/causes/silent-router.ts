@@ -1,4 +1,5 @@
 /** Why a BGP session is down if the router gives no reason: by how it answers the node's test connections. */
+import { splitZone } from '../../../core/ip/index.ts'
 import { shortList } from '../../../core/words.ts'
 import type { Candidate, Details } from '../finding.ts'
 import { endedByBfd, notApplied } from './frr-faults.ts'
@@ -202,7 +203,14 @@ export function whyUnacknowledged(session: Session): Details {
   }
 }
 
-export function withoutVrf({ peer, spec: { vrf } }: Session): Details {
+export function withoutVrf({ peer, spec }: Session): Details {
+  const { vrf, peerAddress = '' } = spec
+  const link = splitZone(peerAddress).zone
+  if (link !== undefined)
+    return {
+      cause: `the node has no interface ${link}`,
+      fix: `correct the interface in BGPPeer ${peer}, or let its spec.nodeSelectors select only the nodes that have it`,
+    }
   return {
     ...(vrf && { cause: `the node has no VRF ${vrf}` }),
     fix: `create the VRF on each node that lacks it, or correct spec.vrf of BGPPeer ${peer}`,
