@@ -56,6 +56,11 @@ export function isTransient(error: unknown): error is KubeError {
   return error instanceof KubeError && TRANSIENT.has(error.code)
 }
 
+/** What the API server's message says is not permitted, such as `cannot update resource "services/status"`. */
+export function deniedActionIn(message: string): string | undefined {
+  return /cannot \w+ resource "[^"]+"/.exec(message)?.[0]
+}
+
 export interface ListOptions {
   namespace?: string
   labelSelector?: string

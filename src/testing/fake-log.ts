@@ -1,16 +1,18 @@
-import type { LogFields, Logger } from '../ports/index.ts'
+import { LastingErrors, type LogFields, type Logger } from '../ports/index.ts'
 
 export interface LoggedLine {
   level: 'debug' | 'info' | 'warn' | 'error'
   fields: LogFields
 }
 
-/** Records log lines. */
+/** Records log lines. Its time stands still, so each repetition of an error is left out until the recovery. */
 export class FakeLog implements Logger {
   readonly lines: LoggedLine[]
   readonly #base: LogFields
+  readonly #errors: LastingErrors
 
-  constructor(lines: LoggedLine[] = [], base: LogFields = {}) {
+  constructor(lines: LoggedLine[] = [], base: LogFields = {}, errors = new LastingErrors()) {
+    this.#errors = errors
     this.lines = lines
     this.#base = base
   }
@@ -31,11 +33,17 @@ export class FakeLog implements Logger {
     this.#add('error', fields)
   }
 
+  recovered(fields: LogFields, msg?: string): void {
+    const more = this.#errors.end({ ...this.#base, ...fields })
+    if (more !== undefined && msg !== undefined) this.info({ ...fields, ...more, msg })
+  }
+
   with(fields: LogFields): Logger {
-    return new FakeLog(this.lines, { ...this.#base, ...fields })
+    return new FakeLog(this.lines, { ...this.#base, ...fields }, this.#errors)
   }
 
   #add(level: LoggedLine['level'], fields: LogFields): void {
-    this.lines.push({ level, fields: { ...this.#base, ...fields } })
+    const line = { ...this.#base, ...fields }
+    if (level === 'debug' || this.#errors.admit(line, 0) !== undefined) this.lines.push({ level, fields: line })
   }
 }

@@ -31,6 +31,7 @@ const log: Logger = {
   info: logAt('info'),
   warn: logAt('warn'),
   error: logAt('error'),
+  recovered() {},
   with: () => log,
 }
 const { name, port, key, delegateVersions } = settings

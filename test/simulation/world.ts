@@ -1,6 +1,6 @@
 /** What all parts of a simulation share: time, chance, the network, the API objects, the faults and the history. */
 
-import type { LogFields, Logger } from '../../src/ports/index.ts'
+import { LastingErrors, type LogFields, type Logger } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
 import { Scheduler } from '../../src/testing/scheduler.ts'
 import { ActiveFaults } from '../framework/faults/kinds.ts'
@@ -67,8 +67,10 @@ export class World {
   }
 
   logOf(source: string): Logger {
-    const write = (fields: LogFields) => this.onLog(source, fields)
-    const log: Logger = { debug: ignore, info: write, warn: write, error: write, with: () => log }
+    const errors = new LastingErrors()
+    const write = (fields: LogFields) => errors.admit(fields, this.now) && this.onLog(source, fields)
+    const recovered = (fields: LogFields, msg?: string) => errors.end(fields) && msg && write({ ...fields, msg })
+    const log: Logger = { debug: ignore, info: write, warn: write, error: write, recovered, with: () => log }
     return log
   }
 

@@ -92,6 +92,7 @@ export function reviewAccess(options: AccessReviewOptions): Authorize {
         .get(key, () => mayDo(options, user, verb, path))
         .catch(failed(options.log, 'SubjectAccessReview')))
     if (typeof allowed === 'string') return unchecked(allowed, `Authorization for user ${user.username} failed`)
+    options.log.recovered({ op: 'authorizeScrape' }, 'reviews work again')
     if (audit !== undefined) {
       // The API server's audit log has this ID where it records who requested the token of a service account.
       const credential = user.extra?.['authentication.kubernetes.io/credential-id']?.[0]
@@ -115,7 +116,7 @@ function failed(log: Logger, review: string): (error: unknown) => Failure {
   return error => {
     if (error instanceof KubeError && error.code === 'FORBIDDEN') {
       const msg = 'no permission to check callers: bind the ClusterRole system:auth-delegator to this ServiceAccount'
-      log.warn({ op: 'authorizeScrape', review, reason: error.message, msg })
+      log.warn({ op: 'authorizeScrape', review, reason: error.message, error, msg })
       return 'forbidden'
     }
     log.error({ op: 'authorizeScrape', review, error, msg: 'review failed' })

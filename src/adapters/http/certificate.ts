@@ -17,7 +17,6 @@ const POLL_MS = 5_000
 export class CertificateDirectory {
   readonly #options: CertificateDirectoryOptions
   #last: KeyPair | undefined
-  #problem = ''
   #timer: Timer | undefined
 
   constructor(options: CertificateDirectoryOptions) {
@@ -33,14 +32,12 @@ export class CertificateDirectory {
       const key = readFileSync(files.key, 'utf8')
       if (cert === '' && key === '') return undefined // the Secret is empty after the installation
       if (cert !== this.#last?.cert || key !== this.#last.key) createSecureContext({ cert, key })
-      this.#problem = ''
+      log.recovered({ op: 'certificate', path: dir }, 'serving certificate can be used again')
       this.#last = { cert, key }
       return this.#last
     } catch (error) {
-      const { code, message } = error as NodeJS.ErrnoException
-      if (code !== 'ENOENT' && message !== this.#problem)
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
         log.error({ op: 'certificate', path: dir, error, msg: 'serving certificate cannot be used' })
-      this.#problem = message
       return undefined
     }
   }

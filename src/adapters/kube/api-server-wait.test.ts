@@ -6,7 +6,7 @@ import { FakeKube } from '../../testing/fake-kube.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { ApiServerWait } from './api-server-wait.ts'
 
-test('a missing answer of the API server is logged after 2 s, then once a minute, and when it answers', async () => {
+test('a missing answer of the API server is logged after 2 s, and when it answers', async () => {
   const clock = new FakeClock()
   const log = new FakeLog()
   const access = { server: new URL('https://192.0.2.1:6443') }
@@ -25,8 +25,6 @@ test('a missing answer of the API server is logged after 2 s, then once a minute
   assert.deepEqual(logged(), ['https://192.0.2.1:6443 waiting for the API server'])
   await clock.advanceAsync(55_000, 100)
   assert.equal(logged().length, 1)
-  await clock.advanceAsync(10_000, 100)
-  assert.equal(logged().length, 2)
   there = true
   await clock.advanceAsync(10_000, 100)
   assert.equal(await answer, 'answer')

@@ -18,13 +18,11 @@ const SILENT_MS = 2_000
  * A starting API server refuses all requests until it has read the roles. For this time, a refusal may be temporary.
  */
 const REFUSED_MS = 30_000
-const REMIND_MS = 60_000
 
 export class ApiServerWait {
   readonly #options: ApiServerWaitOptions
   readonly #api: KubeApi
   readonly #server: string
-  #lastLogged: { readonly code: string; readonly atMs: number } | undefined
 
   constructor(options: ApiServerWaitOptions) {
     this.#options = options
@@ -39,9 +37,7 @@ export class ApiServerWait {
     for (let failures = 1; ; failures++) {
       try {
         const answer = await this.#try(request)
-        if (this.#lastLogged !== undefined)
-          log.info({ op: 'startup', server: this.#server, msg: 'the API server answers' })
-        this.#lastLogged = undefined
+        log.recovered({ op: 'startup', server: this.#server }, 'the API server answers')
         return answer
       } catch (error) {
         if (!mayPass(error, clock.monotonic() - startMs)) throw error
@@ -61,13 +57,8 @@ export class ApiServerWait {
     }
   }
 
-  /** Logs the first failure, each different one, and a reminder every minute. */
   #logWaiting(error: KubeError): void {
-    const { clock, log } = this.#options
-    const nowMs = clock.monotonic()
-    if (this.#lastLogged?.code === error.code && nowMs - this.#lastLogged.atMs < REMIND_MS) return
-    this.#lastLogged = { code: error.code, atMs: nowMs }
-    log.warn({ op: 'startup', server: this.#server, error, msg: 'waiting for the API server' })
+    this.#options.log.warn({ op: 'startup', server: this.#server, error, msg: 'waiting for the API server' })
   }
 }
 

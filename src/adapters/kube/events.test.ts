@@ -210,7 +210,7 @@ test('a 403 of a starting API server drops no event, and a missing permission is
   assert.equal(log.lines.length, 0)
   const create = api.create.bind(api)
   api.create = async (type, object) => {
-    if (type.plural === 'events') throw new KubeError('FORBIDDEN', 'events is forbidden')
+    if (type.plural === 'events') throw new KubeError('FORBIDDEN', 'User "s" cannot create resource "events"')
     return { ...(await create(type, object)), status: { allowed: false } }
   }
   for (const index of [1, 2, 3]) recorder.event(shop(index), 'Normal', 'R', 'm')

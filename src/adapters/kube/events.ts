@@ -46,8 +46,6 @@ export class KubeEventRecorder implements EventRecorder, Task {
   /** Objects about which an event is being written. */
   readonly #busy = new Set<string>()
   readonly #stopping = new AbortController()
-  /** The permission to write events is missing, and this has been logged. */
-  #mayNot = false
   #idle: (() => void)[] = []
   #serial = 0
 
@@ -131,7 +129,6 @@ export class KubeEventRecorder implements EventRecorder, Task {
       try {
         await this.#write(event)
         this.#permission.granted()
-        this.#mayNot = false
         return
       } catch (error) {
         if (await this.#isRefused(event, error)) return
@@ -140,16 +137,14 @@ export class KubeEventRecorder implements EventRecorder, Task {
     }
   }
 
-  /** True if another attempt cannot succeed. A missing permission is logged once. */
+  /** True if another attempt cannot succeed. */
   async #isRefused({ reason, on }: Pending, error: unknown): Promise<boolean> {
     const { code, causes }: Partial<KubeError> = error instanceof KubeError ? error : {}
     if (isTransient(error) || code === 'UNAUTHORIZED') return false
     // Namespaces that are being deleted accept no new objects, which is a 403 too.
     const forbidden = code === 'FORBIDDEN' && !causes?.includes('NamespaceTerminating')
     if (forbidden && !(await this.#permission.explains(error))) return false
-    if (!forbidden || !this.#mayNot)
-      this.#options.log.warn({ op: 'event', reason, on: on.name, error, msg: 'event dropped' })
-    this.#mayNot ||= forbidden
+    this.#options.log.warn({ op: 'event', reason, on: on.name, error, msg: 'event dropped' })
     return true
   }
 

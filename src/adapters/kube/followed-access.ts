@@ -11,7 +11,6 @@ export class FollowedAccess implements Access {
   #access: Access
   #reading: Promise<void> | undefined
   readonly #complain: Complain
-  #lastProblem = ''
   readonly #checkEveryMs: number
   #nextCheckMs = 0
 
@@ -70,11 +69,8 @@ export class FollowedAccess implements Access {
     try {
       this.#access = await this.#read(files)
       this.#files = files
-      this.#lastProblem = ''
     } catch (error) {
-      const { message } = error as Error
-      if (message !== this.#lastProblem) this.#complain(error as Error)
-      this.#lastProblem = message // the next check tries again
+      this.#complain(error as Error) // the next check tries again
     } finally {
       this.#reading = undefined
     }

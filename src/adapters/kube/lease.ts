@@ -98,6 +98,7 @@ export class LeaderElection implements Task {
       try {
         const ours = await this.#acquireOrRenew()
         this.#permission.granted()
+        this.#options.log.recovered({ op: 'leaderElection' }, 'the lease can be read and written again')
         if (ours) this.#renewed(sentMs)
       } catch (error) {
         await this.#failed(error)

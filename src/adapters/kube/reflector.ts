@@ -47,6 +47,8 @@ export interface InformerStatus {
   readonly error?: string
 }
 
+const FAILED = 'list or watch failed'
+
 export class Reflector<T extends KubeObject> implements Informer<T> {
   readonly type: ResourceType<T>
   readonly #context: ReflectorContext
@@ -71,8 +73,6 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   /** When the server accepted the current watch. */
   #openedAt = Number.POSITIVE_INFINITY
   #error: KubeError | undefined
-  /** The error of the last warning, until the API server answers again. */
-  #warnedOf: string | undefined
   #synced = false
   /** Upstream's manifests allow speakers to list Pods but not to watch them. Then it only lists. */
   readonly #watchPermission: MissingPermission
@@ -307,10 +307,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
 
   #apiAnswered(): void {
     this.#answeredAt = this.#context.clock.monotonic()
+    if (this.#error === undefined) return
     this.#error = undefined
-    if (this.#warnedOf === undefined) return
-    this.#context.log.info({ op: 'watch', resource: this.type.plural, msg: 'API server answers again' })
-    this.#warnedOf = undefined
+    this.#context.log.recovered({ op: 'watch', resource: this.type.plural, msg: FAILED }, 'API server answers again')
   }
 
   async #pollIfForbidden(error: unknown): Promise<void> {
@@ -340,10 +339,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (!isTransient(failure)) this.#version = undefined
     // A healthy server answers the first watch of a custom resource with 429, while it fills its cache.
     const isExpected = failure.code === 'TOO_MANY_REQUESTS' && this.#error === undefined
-    if (!isExpected && this.#warnedOf !== failure.message) {
-      this.#context.log.warn({ op: 'watch', resource: this.type.plural, error: failure, msg: 'list or watch failed' })
-      this.#warnedOf = failure.message
-    }
+    if (!isExpected) this.#context.log.warn({ op: 'watch', resource: this.type.plural, error: failure, msg: FAILED })
     this.#error = failure
     this.#fallBehind()
     return failure

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { test } from 'node:test'
 import { parseAddress } from '../../core/ip/index.ts'
-import { KubeError } from '../../ports/index.ts'
 import { JsonLogger, LOG_LEVELS, type LogLevel, parseLogLevel } from './index.ts'
 
 const now = () => Date.UTC(2026, 6, 20, 8, 15, 2, 987)
@@ -160,26 +159,23 @@ test('a closed output pipe does not end the process', () => {
   assert.match(String(stderr), /survived/)
 })
 
-test('temporary failures of the API server are logged once a minute for all objects', () => {
-  const lines: string[] = []
-  let nowMs = 0
-  const log = JsonLogger.open({ level: 'info', now: () => nowMs, write: line => void lines.push(line) })
-  const unreachable = new KubeError('NETWORK', 'connect ECONNREFUSED')
-  const fail = (error: KubeError, service: string) => log.error({ op: 'updateServiceStatus', service, error, msg: 'm' })
-  for (const service of ['a', 'b', 'c']) fail(unreachable, service)
-  for (const service of ['a', 'b']) fail(new KubeError('INVALID', 'no'), service)
-  nowMs = 60_000
-  for (const service of ['a', 'b']) fail(unreachable, service)
+test('repetitions of an error are debug lines, until the logger of the same subject reports the recovery', () => {
+  const { lines, log } = open('info')
+  const [a, b] = [log.with({ peer: 'a' }), log.with({ peer: 'b' })]
+  for (const peer of [a, a, b, b]) peer.error({ error: 'refused' })
+  for (const peer of [a, a]) peer.recovered({}, 'connected')
+  log.setLevel('debug')
+  for (const peer of [a, b]) peer.error({ error: 'refused' })
+  const printed = lines.map(line => JSON.parse(line))
   assert.deepEqual(
-    lines.map(line => JSON.parse(line)).map(({ service, error, leftOut }) => [service, error, leftOut]),
+    printed.map(({ level, peer, msg, leftOut }) => [level, peer, msg, leftOut]),
     [
-      ['a', 'connect ECONNREFUSED', undefined],
-      ['a', 'no', undefined],
-      ['b', 'no', undefined],
-      ['a', 'connect ECONNREFUSED', 2],
+      ['error', 'a', undefined, undefined],
+      ['error', 'b', undefined, undefined],
+      ['info', 'a', 'connected', 1],
+      ['error', 'a', undefined, undefined],
+      ['debug', 'b', undefined, undefined],
     ],
   )
-  log.setLevel('debug')
-  fail(unreachable, 'c')
-  assert.equal(lines.length, 5, 'at debug level nothing is omitted')
+  for (const { caller } of printed) assert.match(caller, /^logger\.test\.ts:/)
 })

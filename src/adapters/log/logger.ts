@@ -1,7 +1,6 @@
 /** JSON lines: one object per line, with sorted keys and no HTML escaping. */
-import type { LogFields, Logger } from '../../ports/index.ts'
+import { LastingErrors, type LogFields, type Logger } from '../../ports/index.ts'
 import { isEnabled, type LogLevel } from './level.ts'
-import { RepeatFilter } from './repeat-filter.ts'
 import { type IsSecret, isSecretKey, plainValue, REDACTED } from './value.ts'
 
 type LineLevel = Exclude<LogLevel, 'all' | 'none'>
@@ -22,7 +21,7 @@ interface Sink {
   readonly now: () => number
   readonly write: (line: string) => void
   readonly isSecret: IsSecret
-  readonly repeats: RepeatFilter
+  readonly errors: LastingErrors
 }
 
 export class JsonLogger implements Logger {
@@ -35,7 +34,7 @@ export class JsonLogger implements Logger {
   }
 
   static open({ level, now, write = writeToStdout(), isSecret = isSecretKey }: LoggerOptions): JsonLogger {
-    return new JsonLogger({ level, now, write, isSecret, repeats: new RepeatFilter() }, {})
+    return new JsonLogger({ level, now, write, isSecret, errors: new LastingErrors() }, {})
   }
 
   get level(): LogLevel {
@@ -48,33 +47,45 @@ export class JsonLogger implements Logger {
   }
 
   debug(fields: LogFields | (() => LogFields)): void {
-    if (isEnabled(this.#sink.level, 'debug')) this.#print('debug', typeof fields === 'function' ? fields() : fields)
+    if (isEnabled(this.#sink.level, 'debug'))
+      this.#print('debug', typeof fields === 'function' ? fields() : fields, JsonLogger.prototype.debug)
   }
 
   info(fields: LogFields): void {
-    if (isEnabled(this.#sink.level, 'info')) this.#print('info', fields)
+    if (isEnabled(this.#sink.level, 'info')) this.#admit('info', fields)
   }
 
   warn(fields: LogFields): void {
-    if (isEnabled(this.#sink.level, 'warn')) this.#print('warn', fields)
+    if (isEnabled(this.#sink.level, 'warn')) this.#admit('warn', fields)
   }
 
   error(fields: LogFields): void {
-    if (isEnabled(this.#sink.level, 'error')) this.#print('error', fields)
+    if (isEnabled(this.#sink.level, 'error')) this.#admit('error', fields)
+  }
+
+  recovered(fields: LogFields, msg?: string): void {
+    const more = this.#sink.errors.end({ ...this.#base, ...fields })
+    if (more !== undefined && msg !== undefined && isEnabled(this.#sink.level, 'info'))
+      this.#print('info', { ...fields, ...more, msg }, JsonLogger.prototype.recovered)
   }
 
   with(fields: LogFields): JsonLogger {
     return new JsonLogger(this.#sink, { ...this.#base, ...fields })
   }
 
-  #print(level: LineLevel, fields: LogFields): void {
-    const { now, write, isSecret, repeats } = this.#sink
-    const line = { ...this.#base, ...fields }
-    const more = isEnabled(this.#sink.level, 'debug') ? {} : repeats.admit(line, now())
-    if (more === undefined) return
+  /** Repetitions of an error are debug lines. */
+  #admit(level: LineLevel, fields: LogFields): void {
+    const more = this.#sink.errors.admit({ ...this.#base, ...fields }, this.#sink.now())
+    const method = JsonLogger.prototype[level]
+    if (more !== undefined) this.#print(level, { ...fields, ...more }, method)
+    else if (isEnabled(this.#sink.level, 'debug')) this.#print('debug', fields, method)
+  }
+
+  /** `method` is the one that was called from outside. */
+  #print(level: LineLevel, fields: LogFields, method: (...args: never[]) => void): void {
+    const { now, write, isSecret } = this.#sink
     const ts = `${new Date(now()).toISOString().slice(0, 19)}Z`
-    const caller = callerOf(JsonLogger.prototype[level])
-    write(`${formatLine({ caller, ...line, ...more, level, ts }, isSecret)}\n`)
+    write(`${formatLine({ caller: callerOf(method), ...this.#base, ...fields, level, ts }, isSecret)}\n`)
   }
 }
 

@@ -26,7 +26,7 @@ export function streamOf(
     if (!over) events.drained()
   })
   socket.once('close', () => {
-    if (!over) events.closed(failure?.message ?? 'connection closed by peer', failure?.code)
+    if (!over) events.closed(failure ? messageOf(failure) : 'connection closed by peer', failure?.code)
     over = true
   })
   return {
@@ -81,6 +81,11 @@ export function acceptOn(
       server.close(() => closed())
       for (const socket of open) socket.destroy()
     })
+}
+
+/** Node may add the local port. That differs with each attempt, and would make the same error look like a new one. */
+function messageOf({ message }: Error): string {
+  return message.replace(/ - Local \(.*\)$/, '')
 }
 
 /** Addresses from the kernel may contain the interface after `%`. */

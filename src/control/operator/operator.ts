@@ -138,8 +138,8 @@ export class Operator implements Task {
       const problems = problemsOf(resource.spec ?? {})
       this.#refusal =
         problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : await this.#apply(resource)
-      if (this.#refusal !== undefined)
-        log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
+      if (this.#refusal === undefined) log.recovered({ op: 'install' })
+      else log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
       this.#queue.addAfter('install', REPEAT_MS)
       return 'done'
     } catch (error) {

@@ -122,8 +122,9 @@ export class WorkQueue {
   async #handle(key: string): Promise<void> {
     const outcome = await this.#attempt(key)
     this.#running.delete(key)
-    if (outcome === 'done') this.#failures.delete(key)
-    else this.#retry(key)
+    const { log, name } = this.#options
+    if (outcome === 'retry') this.#retry(key)
+    else if (this.#failures.delete(key)) log.recovered({ op: 'queue', queue: name, key }, 'reconcile succeeded')
     this.#dispatch()
     this.#notifyIfIdle()
   }

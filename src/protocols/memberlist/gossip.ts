@@ -78,7 +78,7 @@ export class Gossip {
     if (peer === undefined) return
     pushPull(peer).catch(error => {
       if (!this.#stopped)
-        log.error({ msg: `memberlist: Push/Pull with ${peer.name} failed: ${(error as Error).message}` })
+        log.error({ msg: `memberlist: Push/Pull with ${peer.name} failed: ${(error as Error).message}`, error })
     })
   }
 

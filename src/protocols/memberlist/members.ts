@@ -215,7 +215,10 @@ export class Members {
 
   #logConflict(known: Member, next: Member): void {
     const endpoints = `Mine: ${endpointOf(known)} Theirs: ${endpointOf(next)} Old state: ${known.state}`
-    this.#options.log.error({ msg: `memberlist: Conflicting address for ${known.name}. ${endpoints}` })
+    this.#options.log.error({
+      msg: `memberlist: Conflicting address for ${known.name}. ${endpoints}`,
+      error: 'name in use',
+    })
   }
 
   /** Another node repeats what this node said before a restart, or never said. */

@@ -111,6 +111,6 @@ export class Packets {
     if (last !== undefined && now - last < LOG_INTERVAL_MS) return
     this.#loggedAtMs.set(error.code, now)
     const what = error.code === 'BAD_KEY' ? 'Decrypt packet failed' : 'failed to read packet'
-    log.error({ msg: `memberlist: ${what}: ${error.message}`, code: error.code, from })
+    log.error({ msg: `memberlist: ${what}: ${error.message}`, code: error.code, error, from })
   }
 }

@@ -282,7 +282,7 @@ export class Prober {
 
   #logTcpOnly({ name }: Member): void {
     const text = `Was able to connect to ${name} over TCP but UDP probes failed, network may be misconfigured`
-    this.#options.log.warn({ msg: `memberlist: ${text}` })
+    this.#options.log.warn({ msg: `memberlist: ${text}`, error: 'no answer by UDP' })
   }
 
   #probeFailed({ name, incarnation, address }: Member, nacks: number, nacksExpected: number): void {

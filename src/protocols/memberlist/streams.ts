@@ -115,7 +115,11 @@ export class Streams {
       try {
         merge(message)
       } catch (error) {
-        log.error({ msg: `memberlist: Failed push/pull merge: ${(error as Error).message}`, from: textOf(stream) })
+        log.error({
+          msg: `memberlist: Failed push/pull merge: ${(error as Error).message}`,
+          error,
+          from: textOf(stream),
+        })
       }
     } else if (message.kind === 'ping' && isForMe(message))
       this.#write(stream, { kind: 'ack', seqNo: message.seqNo }, key)
@@ -127,7 +131,7 @@ export class Streams {
       stream.destroy() // the peer closed the connection or was too slow
       return
     }
-    this.#options.log.error({ msg: `memberlist: failed to receive: ${reason}`, from: textOf(stream) })
+    this.#options.log.error({ msg: `memberlist: failed to receive: ${reason}`, error, from: textOf(stream) })
     this.#write(stream, { kind: 'error', error: reason })
     stream.end()
   }

@@ -24,6 +24,7 @@ const log: Logger = {
   info: write('info'),
   warn: write('warn'),
   error: write('error'),
+  recovered() {},
   with: () => log,
 }
 const metrics = new FakeMetrics()

@@ -39,7 +39,6 @@ export class BfdEntry implements Entry {
   readonly #host: BfdEntryHost
   readonly #sender: BfdSender
   #echo: BfdEchoSocket | undefined
-  #lastError = ''
 
   constructor(id: number, discriminator: number, target: LivenessTarget, profile: BfdProfile, host: BfdEntryHost) {
     this.id = id
@@ -137,15 +136,12 @@ export class BfdEntry implements Entry {
     this.#host.rewatch()
   }
 
-  /** A packet that cannot be sent counts as lost. The same error is logged only once. */
+  /** A packet that cannot be sent counts as lost. */
   #try(send: () => void): void {
     try {
       send()
-      this.#lastError = ''
     } catch (error) {
       if (!(error instanceof SystemError)) throw error
-      if (error.message === this.#lastError) return
-      this.#lastError = error.message
       this.#host.failed(this, error)
     }
   }

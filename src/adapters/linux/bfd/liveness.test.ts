@@ -21,7 +21,7 @@ const profile: BfdProfile = { name: 'fast', echoMode: false, passiveMode: false 
 test('the BFD thread starts with the first session and is used for later ones', { skip: whyNoLinux() }, async () => {
   const lines: unknown[] = []
   const write = (fields: unknown) => void lines.push(fields)
-  const log: Logger = { debug: write, info: write, warn: write, error: write, with: () => log }
+  const log: Logger = { debug: write, info: write, warn: write, error: write, recovered() {}, with: () => log }
   const liveness = new LinuxLiveness({ worker: thread, log, metrics: new FakeMetrics(), clock: systemClock })
   liveness.start()
   await liveness.stop() // all messages of the thread arrive before its end

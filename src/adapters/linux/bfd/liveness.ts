@@ -205,6 +205,7 @@ export class LinuxLiveness implements Liveness, Task {
     if (state !== 'up' && before !== 'up') return
     const fields = { op: 'bfd', peer: peerName(target), interface: target.interface, state, cause }
     const { log } = this.#options
+    if (state === 'up') log.recovered({ op: 'bfdSend', peer: fields.peer })
     if (state === 'up') log.info({ ...fields, msg: 'BFD session up' })
     else log.warn({ ...fields, diagnostic: describeDiagnostic(diagnostic), msg: 'BFD session down' })
   }

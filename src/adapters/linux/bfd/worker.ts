@@ -38,7 +38,6 @@ class BfdLoop implements BfdEntryHost {
   readonly #table = new SessionTable<BfdEntry>()
   readonly #byId = new Map<number, BfdEntry>()
   readonly #receivers: BfdReceivers
-  readonly #failures = new Set<string>()
   readonly #wakeCount = new Uint8Array(8)
   readonly #discarded = new Map<string, number>()
   #descriptors: PollSet | undefined
@@ -54,7 +53,8 @@ class BfdLoop implements BfdEntryHost {
     this.#receivers = new BfdReceivers(({ family, multihop, device }, error) => {
       const where = `UDP port ${bfdPort(multihop)}, ${family}${device === undefined ? '' : `, device ${device}`}`
       const hint = error.code === 'EADDRINUSE' ? ': another BFD daemon runs in this network namespace' : ''
-      this.#warnOnce({ op: 'bfdListen', error: error.message, msg: `BFD cannot receive on ${where}${hint}` })
+      const fields = { op: 'bfdListen', error: error.message, msg: `BFD cannot receive on ${where}${hint}` }
+      this.#post({ kind: 'log', level: 'warn', fields })
     }, setup.takesPorts)
   }
 
@@ -241,13 +241,6 @@ class BfdLoop implements BfdEntryHost {
       for (const id of [...this.#byId.keys()]) this.#remove(id, now)
     }
     return now >= this.#leavesAt || [...this.#table.entries()].length === 0
-  }
-
-  #warnOnce(fields: { op: string; error: string; msg: string }): void {
-    const text = JSON.stringify(fields)
-    if (this.#failures.has(text)) return
-    this.#failures.add(text)
-    this.#post({ kind: 'log', level: 'warn', fields })
   }
 
   #post(message: FromBfdWorker): void {

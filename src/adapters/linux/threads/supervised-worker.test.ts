@@ -75,7 +75,7 @@ test('a thread gets its data, exchanges messages, and ends on request', { skip }
   assert.deepEqual([worker.isRunning, worker.isRestarting, clock.armed, log.lines], [false, false, 0, []])
 })
 
-test('a thread that dies at its start is restarted with growing delays, and each death is logged', {
+test('a thread that dies at its start is restarted with growing delays, and its deaths are one lasting error', {
   skip,
 }, async t => {
   const { worker, clock, log, until } = open(t, STILLBORN)
@@ -94,7 +94,7 @@ test('a thread that dies at its start is restarted with growing delays, and each
     level: 'error',
     fields: { op: 'test', error: 'stillborn', msg: 'the test thread died, restarting it' },
   }
-  assert.deepEqual(log.lines.slice(0, 9), Array(9).fill(line))
+  assert.deepEqual(log.lines, [line])
 })
 
 test('after a long run the next restart comes soon', { skip }, async t => {

@@ -99,9 +99,14 @@ export class SupervisedWorker<From, To> {
     started()
   }
 
+  get #wasStable(): boolean {
+    return this.#options.clock.monotonic() - this.#startedAt > STABLE_MS
+  }
+
   #logDeath(error: unknown): void {
     const { log, op, title } = this.#options
     const text = error instanceof Error ? error.message : String(error)
+    if (this.#wasStable) log.recovered({ op })
     log.error({ op, error: text, msg: `the ${title} died, restarting it` })
   }
 
@@ -110,7 +115,7 @@ export class SupervisedWorker<From, To> {
     if (this.#worker !== worker) return
     this.#worker = undefined
     const { clock, died } = this.#options
-    if (clock.monotonic() - this.#startedAt > STABLE_MS) this.#restartMs = FIRST_RESTART_MS
+    if (this.#wasStable) this.#restartMs = FIRST_RESTART_MS
     this.#restarting = clock.after(this.#restartMs, () => this.#start())
     this.#restartMs = Math.min(2 * this.#restartMs, MAX_RESTART_MS)
     died()

@@ -76,7 +76,6 @@ export class CertificateRotation implements Task {
   readonly #ends: (() => void)[] = []
   #problem = ''
   /** Why API servers refuse the certificate, as last logged. */
-  #refused = ''
   /** What was last verified with success, and in which period of ACCEPTED_MS. */
   #accepted = ''
 
@@ -140,9 +139,8 @@ export class CertificateRotation implements Task {
   #logRefusals(caBundle: string): void {
     const { served } = this.#options.serving
     const error = served === undefined ? '' : this.#verdicts(served.cert, caBundle).refused.join(', ')
-    if (error !== '' && error !== this.#refused)
-      this.#log.error({ op: 'certificate', error, msg: 'API servers refuse the certificate' })
-    this.#refused = error
+    if (error === '') this.#log.recovered({ op: 'certificate' }, 'the certificate is in order again')
+    else this.#log.error({ op: 'certificate', error, msg: 'API servers refuse the certificate' })
   }
 
   get #secretRef(): { namespace: string; name: string } {
@@ -175,9 +173,8 @@ export class CertificateRotation implements Task {
   }
 
   #logFailure(message: string): void {
-    const problem = `the certificate cannot be kept: ${message}`
-    if (problem !== this.#problem) this.#log.error({ op: 'certificate', error: message, msg: 'rotation failed' })
-    this.#problem = problem
+    this.#log.error({ op: 'certificate', error: message, msg: 'rotation failed' })
+    this.#problem = `the certificate cannot be kept: ${message}`
   }
 
   /** Reads or updates the Secret. Creates it if it is missing. Upstream only fills an existing one. */

@@ -75,7 +75,6 @@ export class SecretRestorer implements Task {
   readonly #queue: WorkQueue
   #last: SecretResource
   #unsubscribe = () => {}
-  #loggedError = ''
 
   constructor(options: RestorerOptions) {
     const { clock, log, initial } = options
@@ -88,7 +87,7 @@ export class SecretRestorer implements Task {
     const { secrets } = this.#options
     this.#unsubscribe = secrets.subscribe(({ object }) => {
       this.#last = object
-      this.#loggedError = ''
+      this.#options.log.recovered({ op: 'RestoreMlSecret' })
       this.#schedule()
     })
     void secrets.whenSynced().then(() => this.#schedule())
@@ -130,9 +129,8 @@ export class SecretRestorer implements Task {
       return 'done'
     } catch (error) {
       if (!(error instanceof KubeError)) throw error
-      if (error.code !== 'NOT_FOUND' && error.message !== this.#loggedError)
+      if (error.code !== 'NOT_FOUND')
         log.warn({ error, msg: 'failed to restore the deleted memberlist secret, trying again' })
-      this.#loggedError = error.message
       return 'retry'
     }
   }

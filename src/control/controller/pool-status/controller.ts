@@ -101,6 +101,7 @@ export class PoolStatusController implements Task {
     if (sameStatus(pool.status, status)) return 'done'
     try {
       await api.replace(ipAddressPools, { ...pool, status: { ...pool.status, ...status } }, 'status')
+      log.recovered({ controller: 'PoolStatusReconciler', pool: objectKey(pool.metadata) }, 'updated the pool status')
       return 'done'
     } catch (error) {
       if (error instanceof KubeError && error.code === 'NOT_FOUND') return 'done'

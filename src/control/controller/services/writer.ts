@@ -39,6 +39,7 @@ export class ServiceWriter {
     try {
       const written = await this.#api.replace(services, updated, 'status')
       this.#versions.expect(key, written.metadata.resourceVersion)
+      this.#log.recovered({ op: 'updateServiceStatus', service: key }, 'updated service after errors')
       this.#log.info({ event: 'serviceUpdated', service: key, msg: 'updated service object' })
       return 'done'
     } catch (error) {

@@ -44,6 +44,8 @@ export interface ConfigLoaderOptions {
 /** How many errors of one configuration are logged. The others are only counted. */
 const LOGGED_PROBLEMS = 20
 
+const PARSE_FAILED = 'failed to parse the configuration'
+
 /** The queue keys: load the configuration, write the ConfigurationState. */
 const CONFIG = 'config'
 const STATE = 'state'
@@ -248,6 +250,8 @@ export class ConfigLoader implements Task {
       case 'success':
         this.#last = { config, applied: true }
         this.#settle(parsed)
+        this.#log.recovered({ event: 'reload failed, retry' })
+        this.#log.recovered({ event: 'reload failed, no retry' })
         if (this.#options.node !== undefined) this.#log.info({ event: 'force service reload' })
         this.#log.info({ event: 'config reloaded', ...(parsed.kept.length > 0 && { unchanged: parsed.kept }) })
         return 'done'
@@ -258,7 +262,7 @@ export class ConfigLoader implements Task {
         this.#metrics.updateErrors.inc()
         this.#fail()
         const event = retry ? 'reload failed, retry' : 'reload failed, no retry'
-        this.#log.error({ event, 'metallb CRs and Secrets': dumpOf(snapshot) })
+        this.#log.error({ event, error: this.#failure?.refused, 'metallb CRs and Secrets': dumpOf(snapshot) })
         return retry ? 'retry' : 'done'
       }
     }
@@ -321,15 +325,16 @@ export class ConfigLoader implements Task {
 
   #logProblems(problems: readonly Problem[]): void {
     const errors = errorsOf(problems)
+    if (errors.length === 0) this.#log.recovered({ msg: PARSE_FAILED }, 'the configuration is valid again')
     for (const problem of errors.slice(0, LOGGED_PROBLEMS)) this.#logProblem(problem)
     if (errors.length > LOGGED_PROBLEMS)
-      this.#log.error({ msg: 'failed to parse the configuration', error: `${errors.length} problems in total` })
+      this.#log.error({ msg: PARSE_FAILED, error: `${errors.length} problems in total` })
   }
 
   #logProblem({ kind, namespace, name, path, message, hint, severity }: Problem): void {
     const where = { kind, name, ...(namespace ? { namespace } : {}), ...(path ? { field: path } : {}) }
     const fields = { ...where, ...(hint ? { hint } : {}), error: message }
-    if (severity === 'error') this.#log.error({ ...fields, msg: 'failed to parse the configuration' })
+    if (severity === 'error') this.#log.error({ ...fields, msg: PARSE_FAILED })
     else this.#log.warn({ ...fields, msg: 'configuration warning' })
   }
 }

@@ -86,6 +86,7 @@ export class StateReporter {
       const present = states.get(this.object) ?? (await this.#create())
       await this.#correctMetadata(present)
       await this.#correctStatus(present)
+      log.recovered({ message: 'failed to report condition' })
       return 'done'
     } catch (error) {
       if (!(error instanceof KubeError)) throw error

@@ -292,7 +292,7 @@ test('slices without a Service, and endpoints that are no Pods, are skipped', as
   assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
 })
 
-test('if a whole batch is refused, the errors are logged and the next attempt waits', async () => {
+test('if a whole batch is refused, the error is logged and the next attempt waits', async () => {
   const setup = new Setup()
   setup.service('web', ['a1', ...MANY])
   setup.kube.fail = () => {
@@ -302,7 +302,7 @@ test('if a whole batch is refused, the errors are logged and the next attempt wa
   await setup.clock.advanceAsync(1)
   setup.report('b', ['c'])
   await setup.clock.advanceAsync(150, 50)
-  assert.equal(setup.log.lines.filter(({ level }) => level === 'error').length, 32)
+  assert.equal(setup.log.lines.filter(({ level }) => level === 'error').length, 1)
   assert.deepEqual(setup.notReady, [])
   await setup.clock.advanceAsync(100, 50)
   assert.equal(setup.notReady.length, MANY.length)

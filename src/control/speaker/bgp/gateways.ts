@@ -88,8 +88,9 @@ export class GatewayPeers {
       this.#routes ??= openRoutes()
       this.#update(this.#routes.nextHops())
       this.#error = undefined
+      log.recovered({ op: 'gateways' }, 'the default routes can be read again')
     } catch (error) {
-      if (this.#error === undefined) log.error({ op: 'gateways', error, msg: 'cannot read the default routes' })
+      log.error({ op: 'gateways', error, msg: 'cannot read the default routes' })
       this.#error = `the default routes cannot be read: ${(error as Error).message}`
     }
     return before !== [this.#error, ...this.#gateways.keys()].join()

@@ -1,6 +1,5 @@
 /** Accepts connections that routers open, from configured peers only. */
 import { type Address, formatAddress, isLinkLocal } from '../../../core/ip/index.ts'
-import { LastingProblems } from '../../../core/lasting-problems.ts'
 import { SourceLimit } from '../../../core/source-limit.ts'
 import {
   type Clock,
@@ -67,14 +66,17 @@ interface Place {
   readonly device: string | undefined
 }
 
-type RefusalReason = 'unknownPeer' | 'notExpected'
+const REFUSALS = {
+  unknownPeer: 'no BGPPeer of this node has the address',
+  notExpected: 'the session accepts no connection now',
+}
+type RefusalReason = keyof typeof REFUSALS
 
 export class Listener {
   readonly #at: ListenAt
   readonly #context: ListenerContext
   readonly #peers: () => Iterable<ListeningPeer>
   readonly #open = new Map<string, StreamListener | 'opening'>()
-  readonly #problems = new LastingProblems()
   readonly #refused: Counter
   readonly #answered = new SourceLimit(ANSWERED)
   #unlogged = 0
@@ -201,6 +203,7 @@ export class Listener {
       event: 'connectionRefused',
       peer: formatAddress(address),
       reason,
+      error: REFUSALS[reason],
       count: this.#unlogged,
       msg,
     })
@@ -210,13 +213,12 @@ export class Listener {
     })
   }
 
-  /** Logs each problem once. */
-  #logProblem(key: string, problem: string | undefined): void {
-    for (const error of this.#problems.update(key, problem === undefined ? [] : [problem])) {
-      const [family, vrf] = key.split(' ')
-      const where = { family, ...(vrf && { vrf }), port: this.#at.port }
-      this.#context.log.error({ op: 'listen', ...where, error, msg: 'failed to listen for BGP peers' })
-    }
+  #logProblem(key: string, error: string | undefined): void {
+    const { log } = this.#context
+    const [family, vrf] = key.split(' ')
+    const where = { op: 'listen', family, ...(vrf && { vrf }), port: this.#at.port }
+    if (error === undefined) log.recovered(where, 'listening for BGP peers')
+    else log.error({ ...where, error, msg: 'failed to listen for BGP peers' })
   }
 }
 

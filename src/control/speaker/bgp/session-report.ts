@@ -97,6 +97,7 @@ export class SessionReport {
     this.#notification = undefined
     this.#cause = undefined
     this.history.established()
+    this.#log.recovered({})
     this.#reporter.up(this.#peer, {
       holdTime: holdMs / 1000,
       families,

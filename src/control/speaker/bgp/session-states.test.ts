@@ -222,3 +222,25 @@ test('an interface whose name is no label value is in the status as it is, and i
   assert.match(metadata.labels?.['frrk8s.metallb.io/peer'] ?? '', /^fe80(-0000){6}-0001-up-tor-[\da-f]{8}$/)
   assert.equal(bench.writes(), 2, 'the object is found again after the next list')
 })
+
+test('attempts to connect are not written, but a state that the session has left for good is replaced', async () => {
+  const bench = new Bench()
+  const stay = (state: string, ms: number) => {
+    bench.sessions.set('192.0.2.1', { state })
+    return bench.later(ms)
+  }
+  bench.sessions.set('192.0.2.1', { state: 'connect' })
+  await bench.run(3000)
+  const writes = bench.writes()
+  for (let attempt = 0; attempt < 20; attempt++) {
+    await stay('idle', 4000)
+    await stay('connect', 3000)
+  }
+  assert.deepEqual([bench.rows(), bench.writes()], [['worker-a 192.0.2.1  Connect N/A'], writes])
+  await stay('open sent', 32_000)
+  assert.deepEqual(bench.rows(), ['worker-a 192.0.2.1  OpenSent N/A'])
+  await stay('established', 6000)
+  assert.deepEqual(bench.rows(), ['worker-a 192.0.2.1  Established N/A'])
+  await stay('idle', 6000)
+  assert.deepEqual(bench.rows(), ['worker-a 192.0.2.1  Idle N/A'])
+})

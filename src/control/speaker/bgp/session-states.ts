@@ -53,6 +53,11 @@ const WRITER = 'metallb-speaker'
 
 /** The shortest time between two writes for one session, for those that flap. */
 const PACE_MS = 5000
+/**
+ * A session that is down passes through Idle, Connect and further states with each attempt. That is no change: the
+ * written state stays until the session has not been in it for this time, which is longer than an attempt.
+ */
+const ATTEMPT_MS = 30_000
 /** How soon changes by others are corrected. */
 const RELIST_MS = 60_000
 /** The longest pause where the kind is not installed, or may not be written, or frr-k8s writes it. */
@@ -66,9 +71,10 @@ export class SessionStateWriter implements Task {
   /** By VRF and peer, from the last list and our writes since then. Undefined if not known. */
   #existing: Map<string, BGPSessionStateResource> | undefined
   readonly #writtenAt = new Map<string, number>()
+  /** When each session was last seen in the state that its object has. */
+  readonly #confirmedAt = new Map<string, number>()
   #listedAt = 0
   #absentMs = PACE_MS
-  #lastMessage = ''
   #timer: Timer | undefined
   #state: 'new' | 'running' | 'stopped' = 'new'
 
@@ -118,6 +124,7 @@ export class SessionStateWriter implements Task {
       for (const [key, object] of [...existing]) if (!desired.has(key)) await this.#delete(key, object)
       for (const [key, status] of desired) await this.#write(key, status, existing.get(key))
       this.#absentMs = PACE_MS
+      this.#options.log.recovered({ op: 'sessionStates' }, 'BGPSessionStates are written again')
       return undefined
     } catch (error) {
       if (!(error instanceof KubeError)) throw error
@@ -131,7 +138,7 @@ export class SessionStateWriter implements Task {
       this.#options.log.error({ op: 'sessionStates', error, msg: 'failed to write the BGPSessionStates' })
       return PACE_MS
     }
-    this.#logOnce(`BGPSessionStates are not written: ${error.message}`)
+    this.#logNotWritten(error.message)
     const pause = this.#absentMs // short at first: an API server that starts answers 403 until it has read its roles
     this.#absentMs = Math.min(2 * pause, ABSENT_MS)
     return pause
@@ -150,10 +157,9 @@ export class SessionStateWriter implements Task {
     if (ours.length < listed.length) {
       for (const object of ours) await this.#delete('', object)
       const theirs = listed.filter(object => !ours.includes(object)).map(keyOf)
-      this.#logOnce(reasonNotWritten(theirs.flatMap(key => desired.get(key)?.peer ?? [])))
+      this.#logNotWritten(reasonNotWritten(theirs.flatMap(key => desired.get(key)?.peer ?? [])))
       return undefined
     }
-    this.#lastMessage = ''
     this.#existing = new Map()
     for (const object of ours) {
       const key = keyOf(object)
@@ -165,7 +171,7 @@ export class SessionStateWriter implements Task {
 
   async #write(key: string, status: Status, current: BGPSessionStateResource | undefined): Promise<void> {
     const { kube, namespace, owner, clock } = this.#options
-    if (current !== undefined && isAsDesired(current, status, owner)) return
+    if (current !== undefined && this.#isUpToDate(key, status, current)) return
     const writtenAt = this.#writtenAt.get(key)
     if (writtenAt !== undefined && clock.monotonic() - writtenAt < PACE_MS) return
     this.#writtenAt.set(key, clock.monotonic())
@@ -176,6 +182,16 @@ export class SessionStateWriter implements Task {
       await kube.patch(bgpSessionStates, ref, { type: 'merge', body: { metadata } })
     const written = await kube.patch(bgpSessionStates, ref, { type: 'merge', body: { status } }, 'status')
     this.#existing?.set(key, written)
+    this.#confirmedAt.set(key, clock.monotonic())
+  }
+
+  #isUpToDate(key: string, status: Status, current: BGPSessionStateResource): boolean {
+    const { owner, clock } = this.#options
+    const written = current.status?.bgpStatus ?? ''
+    if (written === status.bgpStatus) this.#confirmedAt.set(key, clock.monotonic())
+    const isStillDown = written !== 'Established' && status.bgpStatus !== 'Established'
+    const isRecent = clock.monotonic() - (this.#confirmedAt.get(key) ?? Number.NEGATIVE_INFINITY) < ATTEMPT_MS
+    return isAsDesired(current, isStillDown && isRecent ? { ...status, bgpStatus: written } : status, owner)
   }
 
   async #create(metadata: { labels: Record<string, string>; ownerReferences: OwnerReference[] }): Promise<string> {
@@ -201,18 +217,17 @@ export class SessionStateWriter implements Task {
     }
     this.#existing?.delete(key)
     this.#writtenAt.delete(key)
+    this.#confirmedAt.delete(key)
   }
 
-  /** Logs a message once, until another one follows. */
-  #logOnce(msg: string): void {
-    if (msg !== this.#lastMessage) this.#options.log.info({ op: 'sessionStates', msg })
-    this.#lastMessage = msg
+  #logNotWritten(error: string): void {
+    this.#options.log.info({ op: 'sessionStates', error, msg: `BGPSessionStates are not written: ${error}` })
   }
 }
 
 /** `shared`: peers that both have sessions with, although a router usually accepts only one from each node. */
 function reasonNotWritten(shared: readonly string[]): string {
-  const msg = 'BGPSessionStates are not written: frr-k8s writes those of this node'
+  const msg = 'frr-k8s writes those of this node'
   if (shared.length === 0) return msg
   return (
     `${msg}. It has sessions with ${shared.join(', ')} too: ` +

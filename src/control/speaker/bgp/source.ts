@@ -1,12 +1,11 @@
 /** Chooses the source address for each attempt, since the configured one may appear or disappear. */
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { LastingProblems } from '../../../core/lasting-problems.ts'
 import type { NetworkInterface, StreamPort, StreamTarget } from '../../../ports/index.ts'
 import { interfaceOf, scopeOf } from './own-addresses.ts'
 
 /**
  * Dials from the configured source address if the node has it, otherwise from the system's default. `warn` gets the
- * warning when it changes. `interfaces` are those on which the peer can be.
+ * reason for that. `interfaces` are those on which the peer can be.
  */
 export function dialFrom(
   currentSource: () => Address | undefined,
@@ -14,14 +13,13 @@ export function dialFrom(
   interfaces: () => readonly NetworkInterface[],
   warn: (warning: string) => void,
 ): StreamPort {
-  const problems = new LastingProblems()
   return {
     ...streams,
     connect: (target, events) => {
       const source = currentSource()
       if (source === undefined) return streams.connect(target, events)
       const problem = problemOf(source, target, interfaces())
-      for (const warning of problems.update('source', problem === undefined ? [] : [problem])) warn(warning)
+      if (problem !== undefined) warn(problem)
       return streams.connect(problem === undefined ? withSource(target, source, interfaces()) : target, events)
     },
   }

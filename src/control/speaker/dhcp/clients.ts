@@ -59,7 +59,6 @@ export class DhcpClients {
   /** By lease: the resource version that is known to be outdated. The next write waits for the cache. */
   readonly #outdated = new Map<string, string | undefined>()
   #subscriptions: (() => void)[] = []
-  #lastError: string | undefined
 
   constructor(options: DhcpClientsOptions) {
     const { clock, log, membership, nodes } = options
@@ -164,12 +163,11 @@ export class DhcpClients {
     if (this.#outdated.get(name) === resourceVersion) return 'done'
     try {
       await kube.replace(dhcpLeases, { ...resource, status: dhcpLeaseStatus(status) }, 'status')
-      this.#lastError = undefined
+      log.recovered({ op: 'dhcp', lease: name }, 'stored the lease')
     } catch (error) {
       const { code } = error as KubeError
       if (code !== 'CONFLICT' && code !== 'NOT_FOUND') {
-        if (code !== this.#lastError) log.error({ op: 'dhcp', lease: name, error, msg: 'failed to store the lease' })
-        this.#lastError = code
+        log.error({ op: 'dhcp', lease: name, error, msg: 'failed to store the lease' })
         return 'retry'
       }
     }

@@ -55,7 +55,6 @@ export class Segment {
   #sentAt = 0
   #isProbing = false
   #isClosed = false
-  #lastError: string | undefined
 
   constructor(port: Port, options: SegmentOptions, hear: (heard: Heard) => boolean) {
     this.port = port
@@ -136,11 +135,9 @@ export class Segment {
     try {
       this.#links ??= openLinks(this.port.index)
       use(this.#links)
-      this.#lastError = undefined
+      log.recovered({ op: 'dhcp', interface: this.port.name }, 'sending works again')
     } catch (error) {
-      const { message } = error as Error
-      if (message !== this.#lastError) log.warn({ op: 'dhcp', interface: this.port.name, error, msg: 'failed to send' })
-      this.#lastError = message
+      log.warn({ op: 'dhcp', interface: this.port.name, error, msg: 'failed to send' })
     }
   }
 

@@ -282,6 +282,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
   #reportProblem(problem: string | undefined): void {
     const { log, recorder, node } = this.#options
     if (problem === undefined) {
+      log.recovered({ op: 'frr-k8s' })
       log.info({ op: 'frr-k8s', event: 'configurationAccepted', msg: 'frr-k8s uses the configuration again' })
       return
     }

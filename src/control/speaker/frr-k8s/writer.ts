@@ -17,6 +17,7 @@ const MAX_BACKOFF_MS = 5000
 /** Dropped fields are written again after this time, because frr-k8s may have been upgraded. */
 const REWRITE_MS = 300_000
 
+const WRITE_FAILED = 'failed to write the FRRConfiguration'
 const KEY = 'configuration'
 
 export interface Desired {
@@ -106,13 +107,13 @@ export class ConfigurationWriter implements Task {
     const { log, onResult, ref } = this.#options
     try {
       await this.#write(desired)
+      log.recovered({ op: 'frr-k8s', msg: WRITE_FAILED })
       onResult()
       return 'done'
     } catch (error) {
       if (!(error instanceof KubeError)) throw error
       if (error.code === 'CONFLICT' || error.code === 'ALREADY_EXISTS') return 'retry' // the cache is behind
-      const msg = 'failed to write the FRRConfiguration'
-      log.error({ op: 'frr-k8s', configuration: `${ref.namespace}/${ref.name}`, error, msg })
+      log.error({ op: 'frr-k8s', configuration: `${ref.namespace}/${ref.name}`, error, msg: WRITE_FAILED })
       onResult(error)
       return 'retry'
     }

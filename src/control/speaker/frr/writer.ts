@@ -170,6 +170,7 @@ export class FrrWriter {
   #settle(settings: FrrSettings, next: Current, result: FrrResult): number | undefined {
     this.#mark = result.mark
     this.#unanswered = 0
+    this.#options.log.recovered({ op: 'reload' }, 'the reloader of FRR answers again')
     if (result.outcome === 'applied') {
       this.#options.log.info({ op: 'reload-validate', success: 'reloaded config' })
       this.#current = next
@@ -192,6 +193,7 @@ export class FrrWriter {
     this.#good = settings
     if (settings !== this.#desired) return Math.max(0, this.#retryAt - this.#options.clock.monotonic())
     this.#retryMs = FIRST_RETRY_MS
+    this.#options.log.recovered({ op: 'reload-validate' })
     this.#refuse(undefined)
     return undefined
   }

@@ -94,18 +94,19 @@ test('a stop during a round ends it, and no other round starts', async () => {
   assert.deepEqual(logged(), [])
 })
 
-test('failed joins are logged as an error once a minute, and successful ones as info', async () => {
+test('failed joins are logged as one lasting error, and successful ones as info', async () => {
   const { joiner, present, during, logged } = subject(['10.0.0.2'], ['10.0.0.4'])
   const failed = { op: 'memberDiscovery', msg: 'partial join', joined: 0, expected: 1 }
   const error = '10.0.0.3: connection timed out'
   joiner.discover(new Set(['10.0.0.2', '10.0.0.3']))
   await during(59_000)
-  const [first, ...others] = logged()
-  assert.deepEqual(first, { level: 'error', ...failed, error })
-  assert.ok(others.length > 50)
-  for (const line of others) assert.deepEqual(line, { level: 'debug', ...failed, error })
+  assert.deepEqual(logged(), [{ level: 'error', ...failed, error }])
+  present.add('10.0.0.3')
   await during(2000)
-  assert.equal(logged().filter(({ level }) => level === 'error').length, 1)
+  present.delete('10.0.0.3')
+  joiner.membersChanged()
+  await during(5000)
+  assert.deepEqual(logged(), [{ level: 'error', ...failed, error }], 'a second outage is logged at once')
   present.add('10.0.0.3')
   await during(2000)
   logged()

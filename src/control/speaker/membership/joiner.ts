@@ -36,12 +36,15 @@ const REJOIN_MS = { fast: 1000, usual: 5000 }
 const FAST_JOIN_MS = 1500
 /** A join transfers all members. With a fixed limit a busy speaker would never join a large cluster. */
 const MS_PER_SPEAKER = 10
-/** Failed joins are logged as errors this often. */
-const LOG_INTERVAL_MS = 60_000
 /** Number of joins at the same time. */
 const PARALLEL_JOINS = 8
 /** For an unreachable speaker another member is queried in each of the first ten rounds, then in every tenth. */
 const SYNC_ROUNDS = 10
+
+interface Failure {
+  readonly address: string
+  readonly why: string
+}
 
 /** Joins every speaker that is not a member, again and again, so that the cluster recovers from partitions. */
 export class Joiner {
@@ -54,7 +57,6 @@ export class Joiner {
   #isSyncing = false
   /** Members changed since the round began. */
   #hasChanged = false
-  #loggedMs: number | undefined
   /** Addresses that could not be joined, and for how many rounds in a row. */
   #unreached = { addresses: '', rounds: 0 }
   /** Rounds in a row in which every node refused the connection. */
@@ -137,7 +139,7 @@ export class Joiner {
     this.#busy = false
     if (this.#stopped) return
     if (failures.length > 0) this.#options.failed(failures.length)
-    if (targets.length > 0) this.#report(targets.length, failures)
+    this.#report(targets.length, failures)
     if (targets.length === 0 || this.#options.present().size > 1) this.#endWait()
     else this.#countRefusals(targets, failures)
     const again = this.#again
@@ -146,8 +148,8 @@ export class Joiner {
     if (again || this.#hasChanged || targets.length > 0 || !this.#joined) this.#roundAfter(again ? 0 : this.#pauseMs)
   }
 
-  #countRefusals(targets: readonly Address[], failures: readonly string[]): void {
-    const refused = failures.filter(failure => REFUSED.test(failure))
+  #countRefusals(targets: readonly Address[], failures: readonly Failure[]): void {
+    const refused = failures.filter(({ why }) => REFUSED.test(why))
     this.#refusedRounds = refused.length === targets.length ? this.#refusedRounds + 1 : 0
     if (this.#refusedRounds >= ALONE.refusedRounds) this.#endWait()
   }
@@ -183,15 +185,15 @@ export class Joiner {
     return missing.map(parseAddress).filter(address => address !== undefined)
   }
 
-  async #joinAll(targets: readonly Address[]): Promise<string[]> {
+  async #joinAll(targets: readonly Address[]): Promise<Failure[]> {
     const { present, join } = this.#options
-    const failures: string[] = []
+    const failures: Failure[] = []
     const waiting = [...targets]
     const worker = async () => {
       for (let target = waiting.shift(); target !== undefined && !this.#stopped; target = waiting.shift()) {
         const text = formatAddress(target)
         if (present().has(text)) continue // learned from the state of another speaker
-        const failed = (error: unknown) => void failures.push(`${text}: ${(error as Error).message}`)
+        const failed = (error: unknown) => void failures.push({ address: text, why: (error as Error).message })
         await join(target, this.#joinMs).catch(failed)
       }
     }
@@ -218,22 +220,23 @@ export class Joiner {
     this.#isSyncing = false
   }
 
-  #report(expected: number, failures: readonly string[]): void {
-    const { log, clock, present } = this.#options
+  #report(expected: number, failures: readonly Failure[]): void {
+    const { log, present } = this.#options
+    const line = { op: 'memberDiscovery', msg: 'partial join' }
     if (failures.length === 0) {
-      this.#loggedMs = undefined
+      log.recovered(line)
+      if (expected === 0) return
       const others = Math.max(0, present().size - 1)
       log.info({ op: 'Member detection', msg: 'memberlist join successfully', 'number of other nodes': others })
       return
     }
-    const joined = expected - failures.length
-    const fields = { op: 'memberDiscovery', msg: 'partial join', joined, expected, error: failures.join('; ') }
-    const now = clock.monotonic()
-    if (this.#loggedMs !== undefined && now - this.#loggedMs < LOG_INTERVAL_MS) {
-      log.debug(fields)
-      return
-    }
-    this.#loggedMs = now
-    log.error(fields)
+    log.error({ ...line, joined: expected - failures.length, expected, error: describeFailures(failures) })
   }
+}
+
+/** Names addresses and causes apart, so that the text stays the same while the same speakers are down. */
+function describeFailures(failures: readonly Failure[]): string {
+  const addresses = failures.map(({ address }) => address)
+  const causes = new Set(failures.map(({ address, why }) => why.split(` ${address}:`)[0]))
+  return `${addresses.sort().join(', ')}: ${[...causes].sort().join('; ')}`
 }

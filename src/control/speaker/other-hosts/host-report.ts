@@ -59,6 +59,7 @@ export class HostReport implements Task {
     this.#poll.set(clock.monotonic() + GATEWAY_POLL_MS)
     try {
       this.#gateways = readGateways().filter(gateway => !isLinkLocal(gateway))
+      log.recovered({ op: 'hostAddresses' }, 'the default routes can be read again')
     } catch (error) {
       log.warn({ op: 'hostAddresses', error, msg: 'cannot read the default routes, reporting the last known gateways' })
     }

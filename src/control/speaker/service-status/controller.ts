@@ -171,6 +171,7 @@ export class ServiceStatusController<State extends object> implements Task {
     log.debug({ controller: this.#kind.controller, 'start reconcile': service })
     try {
       await this.#reconcile(service)
+      log.recovered({ controller: this.#kind.controller, service }, `wrote the ${this.#kind.noun}`)
       return 'done'
     } catch (error) {
       if (!(error instanceof KubeError)) throw error

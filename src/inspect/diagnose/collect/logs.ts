@@ -2,6 +2,7 @@
 import type { PodResource } from '../../../api/index.ts'
 import { excerpt } from '../../../core/excerpt.ts'
 import { type ObjectMeta, objectKey } from '../../../core/object.ts'
+import { deniedActionIn, MAX_LOG_PAUSE_MS } from '../../../ports/index.ts'
 import { type Component, type LiveCluster, tried } from '../../source/index.ts'
 import { wholeLine } from '../causes/daemon-errors.ts'
 import type { LoggedError, LogLine } from '../evidence.ts'
@@ -39,8 +40,8 @@ function waitsIn(entries: readonly (Entry | undefined)[]): LoggedError[] {
     : [{ msg: 'not ready', error: oneLine(reason) }]
 }
 
-/** A process that is ready may have got over what it said earlier. */
-const RECENT_SECONDS = 120
+/** A process repeats an error that lasts within this time. It has got over earlier ones. */
+const RECENT_SECONDS = MAX_LOG_PAUSE_MS / 1000 + 120
 
 /** A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. */
 const WITH_API_SERVER: readonly unknown[] = ['watch', 'leaderElection', 'authorizeScrape']
@@ -53,25 +54,22 @@ export async function complaintsOf(
   live: Reading,
 ): Promise<LoggedError[]> {
   const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
-  const general = entries.filter((entry, index) => {
-    const hasRecovered = entries.slice(index).some(later => isRecoveryFrom(entry, later))
-    return WITH_API_SERVER.includes(entry?.op) && !hasRecovered
-  })
-  const own = component === 'controller' && service ? entries.filter(entry => isAbout(entry, service)) : []
+  const lasting = entries.filter((entry, index) => !entries.slice(index).some(later => isRecoveryFrom(entry, later)))
+  const general = lasting.filter(entry => WITH_API_SERVER.includes(entry?.op))
+  const own = component === 'controller' && service ? lasting.filter(entry => isAbout(entry, service)) : []
   return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
 }
 
-/** A watch logs when it works again. */
+/** Up to 0.3.0 only a watch logs when it works again, and without the field `recovered`. */
 function isRecoveryFrom(complaint: Entry = {}, later: Entry = {}): boolean {
-  return (
-    [complaint.op, later.op].every(op => op === 'watch') &&
-    later.resource === complaint.resource &&
-    later.level === 'info'
-  )
+  const isRecovery = later.recovered === true || (later.op === 'watch' && later.level === 'info')
+  return isRecovery && ['op', 'resource', 'service'].every(field => later[field] === complaint[field])
 }
 
 /** What was logged before its creation is about an earlier Service of the same name. */
-function isAbout({ service, ts }: Entry = {}, metadata: ObjectMeta): boolean {
+function isAbout({ service, ts, error }: Entry = {}, metadata: ObjectMeta): boolean {
+  // A missing permission is logged for only one of the Services that it concerns.
+  if (service !== undefined && deniedActionIn(String(error)) !== undefined) return true
   // Times of RFC 3339 in UTC sort as text. Kubernetes writes whole seconds.
   const isEarlier = typeof ts === 'string' && ts < (metadata.creationTimestamp ?? '').replace('Z', '')
   return service === objectKey(metadata) && !isEarlier

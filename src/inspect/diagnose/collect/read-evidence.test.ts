@@ -319,6 +319,24 @@ test('a watch that works again, or that lists instead, is no complaint', async (
   assert.deepEqual(said, [{ msg: 'failed for nodes', error: 'no answer' }])
 })
 
+test('an error that has ended is no complaint, and a permission that another Service lacks is one', async () => {
+  const denied = 'User "controller" cannot update resource "services/status"'
+  const entries = [
+    { level: 'warn', op: 'leaderElection', msg: 'failed', error: 'no answer' },
+    { level: 'info', op: 'leaderElection', msg: 'works', recovered: true },
+    { level: 'error', op: 'updateServiceStatus', service: 'shop/other', msg: 'failed', error: 'invalid' },
+    { level: 'error', op: 'updateServiceStatus', service: 'shop/other', msg: 'failed', error: denied },
+  ]
+  const live = reading({}, entries.map(entry => JSON.stringify(entry)).join('\n'))
+  const said = await complaintsOf(
+    pod('controller', 'controller-0'),
+    'controller',
+    { name: 'web', namespace: 'shop' },
+    live,
+  )
+  assert.deepEqual(said, [{ msg: 'failed', error: denied }])
+})
+
 test('the last line of a container that runs is no complaint', async () => {
   const running = speakerWith({ name: 'frr', ready: false, restartCount: 0, state: { running: {} } })
   assert.deepEqual(await logOf(running, reading({}, 'rcvd End-of-RIB')), [])
