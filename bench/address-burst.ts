@@ -1,6 +1,6 @@
 // Measures the time to answer ARP requests while thousands of addresses are added to an interface of the node and
 // removed again. kube-proxy does that in IPVS mode: it adds the addresses of all Services to kube-ipvs0. Then 30
-// interfaces are removed at once, whose sockets the speaker closes. The client sends one request at a time.
+// interfaces go down at once, whose sockets the speaker closes. The client sends one request at a time.
 // Target: every answer within 100 ms. Needs root. Run: npm run bench -- address-burst [ADDRESSES, 20000]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -27,7 +27,7 @@ try {
   results.between = await measureDuring(sleep(QUIET_MS))
   results['addresses removed'] = await measureDuring(change('del'))
   await addInterfaces()
-  results['interfaces removed'] = await measureDuring(Promise.all([runIp(['link del group 1']), sleep(QUIET_MS)]))
+  results['interfaces down'] = await measureDuring(Promise.all([runIp(['link set group 1 down']), sleep(QUIET_MS)]))
 } finally {
   await tearDown()
 }
@@ -41,7 +41,7 @@ function change(what: 'add' | 'del'): Promise<void> {
 async function addInterfaces(): Promise<void> {
   const pairs = Array.from({ length: INTERFACES / 2 }, (_, index) => [
     `link add left${index} group 1 up type veth peer name right${index}`,
-    `link set right${index} up`,
+    `link set right${index} group 1 up`,
   ])
   await runIp(pairs.flat())
   await sleep(QUIET_MS) // IPv6 checks their addresses first
