@@ -24,6 +24,9 @@ const SCHED_FIFO = 1
  */
 const SCHED_SETATTR: Readonly<Record<string, number>> = { x64: 314, arm64: 274 }
 const EFD_SEMAPHORE = 1
+const PTHREAD_CREATE_DETACHED = 1
+/** The size of pthread_attr_t on arm64. It is smaller on x64. */
+const THREAD_ATTRIBUTES_BYTES = 64
 
 /**
  * Other systems lack some of the functions, and have other constants. There a call fails, and not the import, so that
@@ -49,7 +52,8 @@ const libcDlsym = libc.func('void *dlsym(void *library, const char *name)')
 const libcStartThread = libc.func(
   'int pthread_create(_Out_ uintptr_t *thread, const void *attributes, void *run, intptr_t argument)',
 )
-const libcDetachThread = libc.func('int pthread_detach(uintptr_t thread)')
+const libcInitAttributes = libc.func('int pthread_attr_init(_Out_ void *attributes)')
+const libcSetDetachState = libc.func('int pthread_attr_setdetachstate(_Inout_ void *attributes, int state)')
 const libcEventfd = libc.func('int eventfd(unsigned int value, int flags)')
 const libcSyscall = libc.func('long syscall(long number, int pid, const void *attributes, unsigned int flags)')
 const libcExit = libc.func('void _exit(int status)')
@@ -156,9 +160,11 @@ export function close(fd: number): void {
  * an event loop, and the layer 2 and BFD threads run none.
  */
 export function closeInBackground(fd: number): void {
-  const thread = [0]
-  if (libcStartThread(thread, null, libcDlsym(null, 'close'), fd) === 0) libcDetachThread(thread[0])
-  else close(fd) // the process may not have more threads
+  const attributes = Buffer.allocUnsafeSlow(THREAD_ATTRIBUTES_BYTES)
+  libcInitAttributes(attributes)
+  libcSetDetachState(attributes, PTHREAD_CREATE_DETACHED)
+  const hasStarted = libcStartThread([0], attributes, libcDlsym(null, 'close'), fd) === 0
+  if (!hasStarted) close(fd) // the process may not have more threads
 }
 
 /** A counter that stays readable until it was read as often as 1 was written to it. */
