@@ -58,7 +58,7 @@ export class LastingErrors {
     return countOf(leftOut)
   }
 
-  /** Ends the errors whose lines have all of these fields. Returns additional fields, or undefined if there was none. */
+  /** Ends the errors whose lines have all of these fields. Returns additional fields; undefined if none ended. */
   end(fields: LogFields): LogFields | undefined {
     if (this.#errors.size === 0) return undefined
     const names = Object.entries(namesIn(fields))

@@ -51,7 +51,11 @@ async function connects(t: TestContext, link: string, own: string, peer: PeerSet
   await liveness.start()
   const interfaces = new FakeInterfaces()
   interfaces.set(...currentInterfaces())
-  const { router, speaker } = await running(t, bird(link, own, peer?.passive ?? false), { liveness, interfaces, ...options })
+  const { router, speaker } = await running(t, bird(link, own, peer?.passive ?? false), {
+    liveness,
+    interfaces,
+    ...options,
+  })
   t.after(() => liveness.stop())
   await speaker.announce('web', WEB)
   const endpoint = { address: ROUTER, zone: link }
