@@ -1,14 +1,17 @@
 /** Simulates clusters under random faults, and checks each history against docs/guide/guarantees.md. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
+import { boundMs } from '../framework/guarantees/bounds.ts'
 import { check, type Result } from '../framework/guarantees/index.ts'
 import { clock, report, timeline } from '../framework/guarantees/report.ts'
-import { type Scenario, scenarioOf } from './scenario.ts'
+import type { Scenario } from './scenario.ts'
+import { FIXED_SEEDS, optionsOf, scenarioOf } from './seeds.ts'
 import { shrink } from './shrink.ts'
 import { simulate } from './simulate.ts'
 
 const USAGE = `usage: npm run simulate -- --seed N [--timeline]               one seed; a failure is shrunk
-       npm run simulate -- [--seed N] --minutes M | --runs R   consecutive seeds, by default from a random one`
+       npm run simulate -- [--seed N] --minutes M | --runs R   consecutive seeds, by default from a random one
+       npm run simulate -- --ci | --release                    the fixed seeds of CI, or of a release`
 
 const values = readArguments()
 const first = Number(values.seed ?? randomInt(1e9))
@@ -18,10 +21,16 @@ else await runOne(scenarioOf(first))
 
 function readArguments() {
   const number = { type: 'string' } as const
+  const flag = { type: 'boolean' } as const
   try {
     const { values } = parseArgs({
-      options: { seed: number, minutes: number, runs: number, timeline: { type: 'boolean' } },
+      options: { seed: number, minutes: number, runs: number, timeline: flag, ci: flag, release: flag },
     })
+    if (values.ci || values.release) {
+      if (Object.keys(values).length > 1) throw new Error('--ci and --release take no other flag')
+      const { first, count } = FIXED_SEEDS[values.ci ? 'ci' : 'release']
+      return { ...values, seed: String(first), runs: String(count) }
+    }
     if (!/^\d{1,10}$/.test(values.seed ?? '0')) throw new Error('--seed must be a number of up to ten digits')
     for (const name of ['minutes', 'runs'] as const)
       if (!(Number(values[name] ?? 1) > 0)) throw new Error(`--${name} must be a number above 0`)
@@ -67,6 +76,10 @@ async function runMany(): Promise<void> {
     if (violation !== undefined) console.log(`✖ seed ${seed}: ${violation.guarantee}: ${violation.problem}`)
   }
   printSummary(runs)
+  if (runs.length < Number(values.runs ?? 0)) {
+    console.log(`✖ only ${runs.length} of ${values.runs} seeds ran within ${values.minutes} minutes`)
+    process.exitCode = 1
+  }
   const failed = runs.findIndex(({ violations }) => violations.length > 0)
   if (failed >= 0) await runOne(scenarioOf(first + failed))
 }
@@ -77,6 +90,14 @@ function printSummary(runs: readonly (Result & { ms: number })[]): void {
     const appliedMs = runs.reduce((sum, { coverage, ms }) => sum + coverage[i]!.share * ms, 0)
     console.log(`${guarantee.padEnd(18)} applied ${Math.round((100 * appliedMs) / totalMs)} % of the time`)
   }
+  const bounds = runs.flatMap(({ outageBoundsMs }) => outageBoundsMs)
+  console.log(
+    `short bounds applied to ${bounds.filter(ms => ms < boundMs('served')).length} of ${bounds.length} outages`,
+  )
+  const seedsWith = (options: string) => runs.filter((_, i) => optionsOf(first + i) === options).length
+  console.log(
+    `${seedsWith('defaults')} seeds had the defaults, ${seedsWith('high availability')} the set for high availability`,
+  )
   const { user, system } = process.cpuUsage()
   const speed = Math.round((1000 * totalMs) / (user + system))
   const failed = runs.filter(({ violations }) => violations.length > 0).length

@@ -1,4 +1,4 @@
-/** What a seed stands for: a cluster, its options, its Services and its faults. */
+/** Scenarios with random faults that overlap: a cluster, its options, its Services and its faults. */
 import { FAULT_KINDS, type FaultKind, HARMLESS, SIMULATED_KINDS } from '../framework/faults/kinds.ts'
 import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
 import { nodeNames } from './network/plan.ts'
@@ -25,7 +25,7 @@ const NOT_SIMULATED: readonly FaultKind[] = [
   'node-renumbered',
   'speaker-pending',
 ]
-const KINDS = [...FAULT_KINDS, ...SIMULATED_KINDS].filter(kind => !NOT_SIMULATED.includes(kind))
+export const KINDS = [...FAULT_KINDS, ...SIMULATED_KINDS].filter(kind => !NOT_SIMULATED.includes(kind))
 /** The strictest guarantees apply only while nothing worse happens. */
 const UPKEEP: readonly FaultKind[] = ['rollout', 'invalid-configuration', 'service-burst', 'speaker-stalls']
 
@@ -57,10 +57,11 @@ const THEMES: readonly Theme[] = [
   { kinds: ['api-unreachable', 'watches-lag', 'node-excluded', 'node-drained'], large: 0.15 },
 ]
 
-export function scenarioOf(seed: number): Scenario {
+/** Without `options`, the seed chooses them too. */
+export function overlappingFaults(seed: number, options?: Partial<Setup>): Scenario {
   const dice = new Dice(seed)
   const { kinds: all, favors = [], sets, isRouted, degraded = 0.25, large = 0.02 } = dice.pick(THEMES)
-  const setup: Setup = Object.assign(setupOf(dice, seed, dice.chance(large)), ...dice.some(favors, 0.4), sets)
+  const setup: Setup = Object.assign(setupOf(dice, seed, dice.chance(large)), ...dice.some(favors, 0.4), sets, options)
   if (isRouted)
     Object.assign(setup, {
       services: [...setup.services, servicePlan(setup.services.length, 'bgp')],
@@ -82,7 +83,7 @@ export function scenarioOf(seed: number): Scenario {
     endMs: waitMs + endMs,
   }))
   const schedule = [...missing, ...later].map((fault, i) => ({ ...fault, id: i + 1 }))
-  return { setup: withSharers(setup), schedule }
+  return { setup: options ? setup : withSharers(setup), schedule }
 }
 
 /** In some seeds, Services share their address with one whose Pods differ. Its own dice leave the rest as it is. */

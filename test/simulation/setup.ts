@@ -62,6 +62,23 @@ export function allServices({ services }: Setup): ServicePlan[] {
   })
 }
 
+/** What a user has who sets nothing. */
+export const DEFAULT_OPTIONS = {
+  flags: [],
+  without: [],
+  fastFailover: undefined,
+  detectionSeconds: undefined,
+  requireMajority: false,
+  balancedPlacement: false,
+  holdDownSeconds: 0,
+  noFailBack: false,
+  fastEndpointRemoval: false,
+  namesInterface: false,
+} as const satisfies Partial<Setup>
+
+/** The set for high availability, without the two options of the node agent, which is not simulated. */
+export const HIGH_AVAILABILITY = { ...DEFAULT_OPTIONS, noFailBack: true, fastEndpointRemoval: true }
+
 /** A cluster without options, whose Services use ARP and the policy Cluster. */
 export function plainSetup(nodes: number, addresses = 16): Setup {
   return {
@@ -69,10 +86,7 @@ export function plainSetup(nodes: number, addresses = 16): Setup {
     nodes: nodeNames(nodes),
     services: Array.from({ length: addresses }, (_, i) => servicePlan(i)),
     catchUpMs: 100,
-    requireMajority: false,
-    balancedPlacement: false,
-    holdDownSeconds: 0,
-    namesInterface: false,
+    ...DEFAULT_OPTIONS,
     bfd: false,
     bgpNodes: [],
     hasHealthPort: true,

@@ -1,22 +1,8 @@
 /** Makes a failing scenario smaller. */
 import type { Scenario } from './scenario.ts'
-import type { Setup } from './setup.ts'
+import { DEFAULT_OPTIONS, type Setup } from './setup.ts'
 
-const DEFAULTS: Partial<Setup> = {
-  conditions: {},
-  flags: [],
-  closedPorts: [],
-  without: [],
-  fastFailover: undefined,
-  detectionSeconds: undefined,
-  apiNode: undefined,
-  requireMajority: false,
-  balancedPlacement: false,
-  holdDownSeconds: 0,
-  noFailBack: false,
-  fastEndpointRemoval: false,
-  namesInterface: false,
-}
+const DEFAULTS: Partial<Setup> = { conditions: {}, closedPorts: [], apiNode: undefined, ...DEFAULT_OPTIONS }
 
 /** Drops faults, first many at a time, and then options, as long as the scenario still fails. */
 export async function shrink(scenario: Scenario, fails: (scenario: Scenario) => Promise<boolean>): Promise<Scenario> {

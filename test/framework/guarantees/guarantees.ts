@@ -6,6 +6,8 @@ import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } 
 import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subject, settleMs } from './judge.ts'
 import { throughout } from './moments.ts'
 import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
+import { endpointsRemoved, noDeadRoute } from './paths.ts'
+import { stops } from './stops.ts'
 
 function stableAddress({ moments }: Run): Judge {
   return ({ event, assigned }, i) => {
@@ -52,7 +54,7 @@ function noCrash(run: Run): Judge {
 
 function served(run: Run, { service, address }: Subject): Judge {
   return moment => {
-    const { faults, nodes, announcers, connects } = moment
+    const { faults, nodes, announcers, connects, paths } = moment
     const able = run.options.nodes.filter(node => canServe(node, service, moment, run))
     const connected = run.options.nodes.filter(node => faults.reach(node, 'client'))
     // The others elect an outdated node for an endpoint that it does not know yet.
@@ -68,7 +70,11 @@ function served(run: Run, { service, address }: Subject): Judge {
     const owesRoute = (node: string) =>
       service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0
     const withoutRoute = able.filter(node => owesRoute(node) && !announces(node, address, moment))
+    // The kernel of a node that hangs or shuts down may still forward to the Pods of others.
+    const nextHop = service.protocol === 'layer2' ? paths[address]?.[0]?.via : undefined
+    const staysWithStopped = nextHop !== undefined && connects[address]! && !faults.runsPrograms(nextHop)
     return [
+      ...problemIf(staysWithStopped, `the client stays with ${nextHop}, whose programs do not run, ${although}`),
       ...withoutRoute.map(node => `the router has no route by healthy ${node}`),
       ...problemIf(!announcers[address]?.length, `no node announces it, ${although}`),
       ...problemIf(!connects[address] && !isKubeProxyWrong, `no connection succeeds, ${although}`),
@@ -88,10 +94,11 @@ function undisturbed(run: Run, { service, address }: Subject): Judge {
       run.options.nodes.some(node => canServe(node, service, moment, run))
     )
   })
-  return ({ event, connects }, i) => {
+  return ({ event, connects, paths }, i) => {
     if (!isCalm[i]) return undefined
+    const hasFailingPath = paths[address]?.some(({ works }) => !works) ?? false
     return [
-      ...problemIf(!connects[address], 'a new connection failed'),
+      ...problemIf(!connects[address] || hasFailingPath, 'a new connection failed'),
       ...problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke'),
     ]
   }
@@ -185,16 +192,22 @@ function safeRollout(run: Run, { address }: Subject): Judge {
 export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: Judge }[]> {
   const all = run.services.flatMap(service => service.addresses.map(address => ({ service, address })))
   const layer2 = all.filter(({ service }) => service.protocol === 'layer2')
-  const routedByAll = all.filter(
-    ({ service }) => service.protocol === 'bgp' && service.policy === 'Cluster' && !service.sharer,
-  )
+  const routed = all.filter(({ service }) => service.protocol === 'bgp')
+  const spread = all.filter(({ service }) => service.policy === 'Cluster')
+  const routedByAll = routed.filter(({ service }) => service.policy === 'Cluster' && !service.sharer)
   const each = (subjects: readonly Subject[], make: (run: Run, subject: Subject) => Judge) =>
     subjects.map(subject => ({ subject, judge: make(run, subject) }))
   return {
-    'stable-address': [{ judge: stableAddress(run) }],
+    // The simulation has no allocator: it writes the addresses itself.
+    ...(!run.simulated && { 'stable-address': [{ judge: stableAddress(run) }] }),
     'one-owner': each(layer2, oneOwner),
     'one-owner-outdated': each(layer2, (_, subject) => oneOwner(run, subject, 'outdated')),
     served: each(all, served),
+    stops: each(all, stops),
+    ...(run.simulated && {
+      'no-dead-route': each(routed, noDeadRoute),
+      'endpoints-removed': each(spread, endpointsRemoved),
+    }),
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),
     'few-moves': each(all, fewMoves),

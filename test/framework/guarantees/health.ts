@@ -11,6 +11,11 @@ export function isResponsive(node: string, { faults, nodes, clockMs }: Moment): 
   )
 }
 
+/** The node's speaker can send the router a withdrawal. */
+export function reachesRouter(node: string, moment: Moment): boolean {
+  return isResponsive(node, moment) && moment.faults.reach(node, 'router')
+}
+
 export function isOutdated(node: string, { name }: WatchedService, { nodes }: Moment): boolean {
   return nodes[node]!.speakerView.missed.includes(name)
 }

@@ -23,6 +23,15 @@ export interface Header {
   readonly simulated?: { readonly addresses: number }
 }
 
+/** One of the paths among which router and kube-proxy spread new connections. */
+export interface Path {
+  /** The next hop of router or client. */
+  readonly via: string
+  /** The node of the Pod. Absent if kube-proxy has no rule or no endpoint on the next hop. */
+  readonly pod?: string
+  readonly works: boolean
+}
+
 /** States are recorded when they change. */
 export type Observation =
   | { readonly kind: 'fault' | 'repair'; readonly fault: Fault }
@@ -33,6 +42,8 @@ export type Observation =
   | { readonly kind: 'gratuitous'; readonly address: string; readonly node: string }
   /** Whether new connections succeed. */
   | { readonly kind: 'connects'; readonly address: string; readonly succeeds: boolean }
+  /** Only in a simulation. */
+  | { readonly kind: 'paths'; readonly address: string; readonly paths: readonly Path[] }
   /** The end of a connection that the client kept open. */
   | { readonly kind: 'reset'; readonly address: string }
   | { readonly kind: 'assigned'; readonly service: string; readonly addresses: readonly string[] }

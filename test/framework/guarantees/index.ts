@@ -19,6 +19,8 @@ export interface Result {
   readonly violations: readonly Violation[]
   /** For each guarantee: the share of the time in which it applied, and its longest problem, also within the bound. */
   readonly coverage: readonly { guarantee: string; share: number; longestMs: number }[]
+  /** The bound that applied to each problem of `served`. */
+  readonly outageBoundsMs: readonly number[]
   readonly stalledMs: number
 }
 
@@ -33,6 +35,7 @@ export function check(history: History): Result {
   const run = { ...history, moments }
   const end = moments.at(-1)!
   const violations = statusViolations(history, end.at)
+  const outageBoundsMs: number[] = []
   const coverage = Object.entries(judgesOf(run)).map(([guarantee, judges]) => {
     let share = 0
     let longestMs = 0
@@ -43,6 +46,8 @@ export function check(history: History): Result {
         const ms = last.clockMs - first.clockMs
         longestMs = Math.max(longestMs, ms)
         const limitMs = guarantee === 'served' ? servedBoundMs(run, subject!, first, last) : boundMs(guarantee)
+        // A history begins before the client has seen anything.
+        if (guarantee === 'served' && first.clockMs > 0) outageBoundsMs.push(limitMs)
         if (ms >= limitMs)
           violations.push({ guarantee, address: subject?.address, problem, from: first.at, to: last.at })
       }
@@ -50,7 +55,7 @@ export function check(history: History): Result {
     return { guarantee, share, longestMs }
   })
   violations.sort((a, b) => a.from - b.from)
-  return { violations, coverage, stalledMs: end.at - moments[0]!.at - end.clockMs }
+  return { violations, coverage, outageBoundsMs, stalledMs: end.at - moments[0]!.at - end.clockMs }
 }
 
 function episodesOf(moments: readonly Moment[], judge: Judge): { episodes: Episode[]; appliedMs: number } {

@@ -1,6 +1,6 @@
 /** Replays a history: the state after each event, and at short intervals between events. */
 import { ActiveFaults } from '../faults/kinds.ts'
-import type { Event, History } from './history.ts'
+import type { Event, History, Path } from './history.ts'
 import { AT_START, type NodeState, nextNodeState } from './node-state.ts'
 
 const STEP_MS = 200
@@ -20,6 +20,7 @@ export interface Moment {
   /** By address. */
   readonly announcers: ByName<readonly string[]>
   readonly connects: ByName<boolean>
+  readonly paths: ByName<readonly Path[]>
   /** By Service. */
   readonly endpoints: ByName<readonly string[]>
   readonly assigned: ByName<readonly string[]>
@@ -37,6 +38,7 @@ export function momentsOf(history: History): Moment[] {
     nodes: Object.fromEntries(history.options.nodes.map(node => [node, AT_START])),
     announcers: {},
     connects: {},
+    paths: {},
     endpoints: {},
     assigned: {},
   }
@@ -72,6 +74,8 @@ function changesBy(event: Event | undefined, before: Moment): Partial<Moment> {
       return { announcers: { ...before.announcers, [event.address]: event.nodes } }
     case 'connects':
       return { connects: { ...before.connects, [event.address]: event.succeeds } }
+    case 'paths':
+      return { paths: { ...before.paths, [event.address]: event.paths } }
     case 'endpoints':
       return { endpoints: { ...before.endpoints, [event.service]: event.nodes } }
     case 'assigned':

@@ -44,7 +44,7 @@ export function oneOwner(run: Run, { service, address }: Subject, among: 'inform
 }
 
 /** The history does not have the controller's records of owners, so any of them may have been missed. */
-function isInformed(node: string, service: WatchedService, moment: Moment, { options }: Run): boolean {
+export function isInformed(node: string, service: WatchedService, moment: Moment, { options }: Run): boolean {
   return !isOutdated(node, service, moment) && !(options.noFailBack && mayMissChanges(node, moment))
 }
 
@@ -122,7 +122,7 @@ export function noFailBack(run: Run, subject: Subject): Judge {
 }
 
 /** No rule prefers another node. */
-function isFit(node: string, service: WatchedService, moment: Moment, run: Run): boolean {
+export function isFit(node: string, service: WatchedService, moment: Moment, run: Run): boolean {
   if (moment.lateNodes.includes(node) || moment.faults.hit(node, 'node-drained')) return false
   const lacksRule = !moment.faults.runsKubeProxy(node) && moment.nodes[node]!.proxyView.missed.includes(service.name)
   const needsLocalPod = service.policy === 'Local' || service.sharer !== undefined

@@ -1,6 +1,6 @@
 /** Prints the result of a check, with a timeline for each violation. Times are in UTC, as in the daemons' logs. */
 import { describeFault } from '../faults/kinds.ts'
-import type { Event, History } from './history.ts'
+import type { Event, History, Path } from './history.ts'
 import type { Result, Violation } from './index.ts'
 
 const BEFORE_MS = { causes: 30_000, effects: 2000 }
@@ -46,7 +46,7 @@ function describeIncident({ events, services }: History, incident: readonly Viol
   const longAgo = events.flatMap(event => (event.kind === 'repair' && event.at < since ? event.fault.id : []))
   const isRelevant = (event: Event) => {
     if ('fault' in event) return !longAgo.includes(event.fault.id)
-    if (event.kind === 'announcers') return event.address === address && event.at >= since
+    if (event.kind === 'announcers' || event.kind === 'paths') return event.address === address && event.at >= since
     if ('address' in event) return event.address === address && Math.abs(event.at - from) <= BEFORE_MS.effects
     if ('service' in event) return (event.service === service || guarantee === 'stable-address') && event.at >= since
     return event.at >= (event.kind === 'stall' ? from - BEFORE_MS.effects : since)
@@ -80,6 +80,8 @@ function describe(event: Event): string {
       return `${event.address} gratuitous from ${event.node}`
     case 'connects':
       return `${event.address} new connections ${event.succeeds ? 'succeed' : 'fail'}`
+    case 'paths':
+      return `${event.address} ${describePaths(event.paths)}`
     case 'reset':
       return `${event.address} open connection broke`
     case 'assigned':
@@ -95,4 +97,10 @@ function describe(event: Event): string {
     case 'end':
       return 'end'
   }
+}
+
+function describePaths(paths: readonly Path[]): string {
+  const failing = paths.filter(({ works }) => !works).map(({ via, pod = 'no Pod' }) => `${via} to ${pod}`)
+  const hops = new Set(paths.map(({ via }) => via))
+  return `by [${[...hops]}], ${failing.length} of ${paths.length} paths fail${failing.length === 0 ? '' : `: ${failing.join(', ')}`}`
 }

@@ -1,5 +1,7 @@
-/** Uses some Services, and records what the client of the robustness test would: answers, routes and connections. */
+/** Uses some Services, and records answers, routes, connections, and which of the paths to their Pods fail. */
 
+import { Dice } from '../../framework/faults/scenario.ts'
+import { onlyChanges, type Path } from '../../framework/guarantees/history.ts'
 import type { Cluster } from '../cluster.ts'
 import { NeighborHost } from '../network/neighbor-host.ts'
 import { isToAll } from '../network/segment.ts'
@@ -15,22 +17,31 @@ const MAX_SILENCE_MS = 3000
 interface Use {
   readonly service: ServicePlan
   readonly address: string
-  announcers?: string
-  connects?: boolean
-  /** Only the node through which a connection began knows its Pod. */
-  open?: { readonly via: string; readonly pod: string; heardMs: number }
+  open?: Connection
+}
+
+/** Only the node through which a connection began knows its Pod. */
+interface Connection {
+  /** Of its addresses and ports, from 0 to below 1. */
+  readonly hash: number
+  readonly via: string
+  readonly pod: string
+  heardMs: number
 }
 
 export class Client {
   readonly cache: NeighborCache
   readonly #cluster: Cluster
   readonly #world: World
+  readonly #dice: Dice
+  readonly #recordChange = onlyChanges(observation => this.#world.record(observation))
   readonly #replies = new Map<string, Set<string>>()
 
   constructor(cluster: Cluster, services: readonly ServicePlan[]) {
     const { world } = cluster
     this.#cluster = cluster
     this.#world = world
+    this.#dice = new Dice(world.setup.seed)
     const uses: Use[] = services.flatMap(service => service.addresses.map(address => ({ service, address })))
     const onLink = uses.filter(({ service }) => service.protocol === 'layer2').map(({ address }) => address)
     this.cache = new NeighborCache(world, onLink)
@@ -56,34 +67,41 @@ export class Client {
     const { service, address } = use
     const isRouted = service.protocol === 'bgp'
     const nodes = isRouted ? this.#cluster.router.nextHops(address) : [...this.#replies.get(address)!].sort()
-    if (use.announcers !== nodes.join()) this.#world.record({ kind: 'announcers', address, nodes })
-    use.announcers = nodes.join()
+    this.#recordChange(`announcers ${address}`, { kind: 'announcers', address, nodes })
 
     const hops = isRouted ? nodes : [this.cache.nodeOf(address)].filter(node => node !== undefined)
-    const via = hops.find(node => this.#podBehind(node, service) !== undefined)
-    const succeeds = via !== undefined
-    if (use.connects !== succeeds) this.#world.record({ kind: 'connects', address, succeeds })
-    use.connects = succeeds
+    const paths = hops.flatMap(via => this.#pathsThrough(via, service))
+    this.#recordChange(`paths ${address}`, { kind: 'paths', address, paths })
+    this.#recordChange(`connects ${address}`, { kind: 'connects', address, succeeds: paths.some(({ works }) => works) })
 
     this.#keepOpen(use, hops)
-    if (via !== undefined) use.open ??= { via, pod: this.#podBehind(via, service)!, heardMs: this.#world.now }
+    use.open ??= this.#connect(hops, paths)
+  }
+
+  /** Each attempt has another source port. The router hashes it to a next hop, where kube-proxy draws a Pod. */
+  #connect(hops: readonly string[], paths: readonly Path[]): Connection | undefined {
+    const hash = this.#dice.next()
+    const { via, pod, works } = this.#dice.pick(paths.filter(({ via }) => via === nextHopOf(hash, hops))) ?? {}
+    return works ? { hash, via, pod: pod!, heardMs: this.#world.now } : undefined
   }
 
   #keepOpen(use: Use, hops: readonly string[]): void {
     const { open, service, address } = use
     if (open === undefined) return
     const { now } = this.#world
-    if (hops.includes(open.via) && this.#works(open.via, open.pod, service)) open.heardMs = now
-    const hasMoved = hops.length > 0 && !hops.includes(open.via)
+    const via = nextHopOf(open.hash, hops)
+    if (via === open.via && this.#works(via, open.pod, service)) open.heardMs = now
+    const hasMoved = via !== undefined && via !== open.via
     if (!hasMoved && now - open.heardMs < MAX_SILENCE_MS) return
     use.open = undefined
     this.#world.record({ kind: 'reset', address })
   }
 
-  /** The node of a Pod that a new connection through this node can reach. */
-  #podBehind(via: string, service: ServicePlan): string | undefined {
-    const endpoints = this.#cluster.machine(via).kubeProxy.rules?.get(service.app)
-    return endpoints?.find(pod => (service.policy === 'Cluster' || pod === via) && this.#works(via, pod, service))
+  #pathsThrough(via: string, service: ServicePlan): Path[] {
+    const endpoints = this.#cluster.machine(via).kubeProxy.rules?.get(service.app) ?? []
+    const pods = endpoints.filter(pod => service.policy === 'Cluster' || pod === via)
+    if (pods.length === 0) return [{ via, works: false }]
+    return pods.map(pod => ({ via, pod, works: this.#works(via, pod, service) }))
   }
 
   #works(via: string, pod: string, { app }: ServicePlan): boolean {
@@ -93,4 +111,9 @@ export class Client {
       this.#cluster.controlPlane.nodesOf(app).includes(pod)
     return exists && faults.runsPrograms(pod) && faults.reach('client', via) && faults.reach(via, pod)
   }
+}
+
+/** Each next hop has an equal range of hashes, so a change of the next hops moves other flows too (RFC 2992). */
+function nextHopOf(hash: number, hops: readonly string[]): string | undefined {
+  return hops[Math.floor(hash * hops.length)]
 }

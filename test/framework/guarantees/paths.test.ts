@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { NODES } from '../faults/scenario.ts'
+import { check } from './index.ts'
+import { address, announced, at, during, first, guarantee, historyOf, second, third } from './test-histories.ts'
+
+const simulated = { addresses: 1 }
+
+/** Each next hop spreads connections over the Pods. The paths through or to the broken node fail. */
+function paths(seconds: number, hops: readonly string[], pods: readonly string[], broken?: string) {
+  const all = hops.flatMap(via => pods.map(pod => ({ via, pod, works: via !== broken && pod !== broken })))
+  return at(seconds, { kind: 'paths', address, paths: all })
+}
+
+guarantee('no-dead-route', (breaks, holds) => {
+  const bgp = { protocol: 'bgp', simulated } as const
+  const dies = [...during(20, 60, 'reboot', [first]), paths(20, NODES, NODES, first)]
+  const without = (seconds: number) => paths(seconds, [second, third], NODES, first)
+  holds('the route of a dead node ends with the hold time', [dies, without(26.5)], bgp)
+  breaks('it stays longer', [dies, without(28)], bgp)
+  const returns = [
+    ...dies,
+    without(26),
+    announced(26, second, third),
+    announced(61, ...NODES),
+    paths(61, NODES, NODES, first),
+    paths(63, NODES, NODES),
+  ]
+  breaks('the node sends it again before it has rules', returns, bgp)
+  holds('kube-proxy has no health port', returns, { ...bgp, hasHealthPort: false })
+})
+
+guarantee('endpoints-removed', (breaks, holds) => {
+  const enabled = { fastEndpointRemoval: true, simulated }
+  const used = (until: number) => [paths(30, [first], NODES, third), paths(until, [first], [first, second])]
+  const dies = during(30, 60, 'reboot', [third])
+  holds('the Pod of a dead node is used for 1 s', [dies, used(31)], enabled)
+  breaks('it is used for 3 s', [dies, used(33)], enabled)
+  holds('the option is off', [dies, used(60)], { simulated })
+  holds('the API server was on that node', [dies, used(60)], { ...enabled, apiNode: third })
+  holds('another speaker is frozen', [dies, during(29, 60, 'speaker-frozen', [second]), used(60)], enabled)
+  const hangs = during(30, 60, 'node-hangs', [third])
+  holds('the Pod of a hung node is used for 5 s', [hangs, used(35)], enabled)
+  breaks('it is used for 7 s', [hangs, used(37)], enabled)
+})
+
+guarantee('served', (breaks, holds) => {
+  const stays = (until: number) => [
+    ...during(30, 60, 'node-hangs', [first]),
+    announced(30.4, second),
+    paths(30, [first], NODES),
+    paths(until, [second], NODES, first),
+  ]
+  holds('the client leaves a hung node after 4 s', stays(34), { simulated })
+  breaks('it stays for 6 s, although that node still forwards', stays(36), { simulated })
+})
+
+guarantee('undisturbed', breaks => {
+  breaks('one path fails', [paths(40, [first], NODES, third), paths(41, [first], NODES)], { simulated })
+})
+
+test('a guarantee is not reported for a history that cannot break it', () => {
+  const reported = (setting = {}) => check(historyOf([], setting)).coverage.map(({ guarantee }) => guarantee)
+  const [real, inSimulation] = [reported(), reported({ simulated })]
+  assert.deepEqual(
+    real.filter(name => !inSimulation.includes(name)),
+    ['stable-address'],
+  )
+  assert.deepEqual(
+    inSimulation.filter(name => !real.includes(name)),
+    ['no-dead-route', 'endpoints-removed'],
+  )
+})

@@ -1,0 +1,84 @@
+/** The guarantees about the paths that new connections can take. Only the simulation records these. */
+import { HARMLESS } from '../faults/kinds.ts'
+import { boundMs } from './bounds.ts'
+import { canServe, hasHeartbeats, hasRules, isHealthy, isOutdated, passesCheck, reachesRouter } from './health.ts'
+import { byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
+import { type Moment, throughout } from './moments.ts'
+import { canWithdraw } from './stops.ts'
+
+export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
+  const { moments, options } = run
+  const isInTouch = byNode(run, node => canWithdraw(node, address, run))
+  const hasTimedOut = byNode(run, node =>
+    throughout(moments, [boundMs('hold-time'), 0], moment => !reachesRouter(node, moment)),
+  )
+  return (moment, i) => {
+    const able = options.nodes.filter(node => canServe(node, service, moment, run))
+    if (able.length === 0) return undefined
+    const showsHealth = options.hasHealthPort && able.some(node => passesCheck(node, moment))
+    const couldKnow = (node: string) =>
+      !isOutdated(node, service, moment) &&
+      (hasRules(node, moment) ? !moment.nodes[node]!.proxyView.missed.includes(service.name) : showsHealth)
+    const paths = moment.paths[address] ?? []
+    return options.nodes
+      .filter(node => paths.some(({ via }) => via === node) && !paths.some(({ via, works }) => via === node && works))
+      .filter(node => hasTimedOut[node]![i] || (isInTouch[node]![i] && couldKnow(node)))
+      .map(node => `the router has a route by ${node}, through which no connection succeeds`)
+  }
+}
+
+/** Fewer speakers cannot outvote a dead one. */
+const MIN_NODES_FOR_REMOVAL = 3
+
+export function endpointsRemoved(run: Run, { service, address }: Subject): Judge {
+  const { moments, options } = run
+  const { fastEndpointRemoval, nodes, closedPorts = [] } = options
+  const canProbe = hasHeartbeats(run) && closedPorts.length === 0
+  if (!fastEndpointRemoval || !canProbe || nodes.length < MIN_NODES_FOR_REMOVAL) return () => undefined
+  const isOnlyLoss = byNode(run, dead => {
+    const othersWork = (moment: Moment) => hasOnlyFaultsOn(dead, moment, run)
+    return throughout(moments, [boundMs('served'), 0], othersWork)
+  })
+  const isDead = byNode(run, node => {
+    const hasCrashed = throughout(moments, [detectionMs(run), 0], ({ faults }) => !faults.hasLink(node))
+    const hangMs = boundMs('hung') + detectionMs(run)
+    const hasHung = throughout(moments, [hangMs, 0], ({ faults }) => !faults.runsPrograms(node))
+    return moments.map((_, i) => hasCrashed[i] || hasHung[i])
+  })
+  const wasKnown = byNode(run, node => wasKnownAlive(node, run))
+  return (moment, i) => {
+    const dead = nodes.find(node => isDead[node]![i] && isOnlyLoss[node]![i] && wasKnown[node]![i])
+    if (dead === undefined || !moment.endpoints[service.name]?.some(node => node !== dead)) return undefined
+    const isUsed = moment.paths[address]?.some(({ via, pod }) => pod === dead && via !== dead)
+    return isUsed ? [`connections fail at the Pod on ${dead}`] : []
+  }
+}
+
+/** All other nodes, their speakers and the control plane work. */
+function hasOnlyFaultsOn(dead: string, moment: Moment, { options, apiNode }: Run): boolean {
+  const { faults } = moment
+  const works = (node: string) => isHealthy(node, moment) && passesCheck(node, moment)
+  return (
+    dead !== apiNode &&
+    !faults.has('api-unreachable', 'controller-killed') &&
+    faults.all.every(({ kind, on }) => HARMLESS.includes(kind) || on.join() === dead) &&
+    options.nodes.every(node => node === dead || works(node))
+  )
+}
+
+/** For each moment: whether all speakers had probed the node in good health, before the faults that it has now. */
+function wasKnownAlive(node: string, { moments, options }: Run): boolean[] {
+  const isFaulty = ({ faults }: Moment) =>
+    faults.all.some(({ kind, on }) => !HARMLESS.includes(kind) && on.includes(node))
+  const isEstablished = throughout(
+    moments,
+    [boundMs('established'), 0],
+    moment => !isFaulty(moment) && options.nodes.every(one => isHealthy(one, moment)),
+  )
+  let isKnown = false
+  return moments.map((moment, i) => {
+    if (!isFaulty(moment)) isKnown = isEstablished[i]!
+    else if (moment.event?.kind === 'speaker' && moment.event.node !== node) isKnown = false
+    return isKnown
+  })
+}

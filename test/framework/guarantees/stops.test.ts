@@ -1,0 +1,34 @@
+import { NODES } from '../faults/scenario.ts'
+import { announced, at, during, endpoints, first, guarantee, second, third } from './test-histories.ts'
+
+guarantee('stops', (breaks, holds) => {
+  for (const protocol of ['layer2', 'bgp'] as const) {
+    const local = { protocol, policy: 'Local' } as const
+    const simulated = { ...local, simulated: { addresses: 1 } }
+    const excluded = during(20, 40, 'node-excluded', [first])
+    breaks(`an excluded node goes on: ${protocol}`, [excluded], { protocol })
+    holds(`it stops: ${protocol}`, [excluded, announced(20.5, second)], { protocol })
+    holds(`it cannot know: ${protocol}`, [during(15, 45, 'api-unreachable', [first]), excluded], { protocol })
+    breaks(`a node goes on without its endpoint: ${protocol}`, [endpoints(20, second)], local)
+    holds(`its Pod may still be terminating: ${protocol}`, [endpoints(20, second), announced(24, second)], local)
+    breaks(`simulated Pods end at once: ${protocol}`, [endpoints(20, second), announced(24, second)], simulated)
+    holds(`the policy is Cluster: ${protocol}`, [endpoints(20, second)], { protocol })
+    breaks(`no endpoint is left: ${protocol}`, [endpoints(20)], { protocol })
+  }
+  const sharer = { name: 'local', isOlder: false }
+  const sharerHasPod = at(0, { kind: 'endpoints', service: sharer.name, nodes: NODES })
+  holds('the node announces it for the other Service', [sharerHasPod, endpoints(20)], { sharer })
+
+  const majority = { requireMajority: true }
+  const alone = during(20, 40, 'partition', [first], [second, third])
+  breaks('a minority goes on', [alone], majority)
+  holds('no majority is required', [alone])
+  holds('BGP needs no majority', [alone], { ...majority, protocol: 'bgp' })
+  holds('the node still hears another one', [during(20, 40, 'partition', [first], [second])], majority)
+  holds('it waits for the detection time', [alone, announced(23, second)], { ...majority, detectionSeconds: 3 })
+
+  const drained = during(20, 40, 'node-drained', [first])
+  breaks('a drained node goes on', [drained])
+  holds('no other node has an endpoint', [endpoints(1, first), drained], { policy: 'Local' })
+  holds('a drained node keeps its routes', [drained], { protocol: 'bgp' })
+})

@@ -1,0 +1,117 @@
+/** Bugs that the seeds of CI must find. Each is a small change to the product's source. */
+import { readFileSync } from 'node:fs'
+import type { FaultKind } from '../../framework/faults/kinds.ts'
+import type { Setup } from '../setup.ts'
+
+export interface PlantedFault {
+  readonly name: string
+  /** Below src. */
+  readonly file: string
+  readonly change: readonly [from: string, to: string]
+  /** The guarantee that it breaks. */
+  readonly breaks: string
+  /** To save time, only the seeds with one of these faults run, and only those with this option. */
+  readonly during: readonly FaultKind[]
+  readonly option?: keyof Setup
+}
+
+export const PLANTED_FAULTS: readonly PlantedFault[] = [
+  {
+    name: 'clients stay 11 s with a hung node',
+    file: 'control/shared/node-verdict/probe.ts',
+    change: ['export const RESPONSE_MS =', 'export const RESPONSE_MS = 7000 +'],
+    breaks: 'served',
+    during: ['node-hangs'],
+  },
+  {
+    name: "a route stays after the node's last Local endpoint went",
+    file: 'core/announcement/bgp.ts',
+    change: ['if (service.localTrafficPolicy && !serving.some(', 'if (false && !serving.some('],
+    breaks: 'stops',
+    during: ['pods-move'],
+  },
+  {
+    name: 'a minority keeps announcing',
+    file: 'core/announcement/layer2.ts',
+    change: ['const announces = wins && minority === undefined', 'const announces = wins'],
+    breaks: 'stops',
+    during: ['partition', 'one-way-loss'],
+    option: 'requireMajority',
+  },
+  {
+    name: 'the exclude label is ignored',
+    file: 'core/announcement/eligibility.ts',
+    change: ['Object.hasOwn(labels, EXCLUDE_LABEL)', 'false'],
+    breaks: 'stops',
+    during: ['node-excluded'],
+  },
+  {
+    name: 'fast endpoint removal does nothing',
+    file: 'control/shared/dead-nodes/endpoints.ts',
+    change: ['remove: true', 'remove: false'],
+    breaks: 'endpoints-removed',
+    during: ['reboot', 'link-down'],
+    option: 'fastEndpointRemoval',
+  },
+  {
+    name: 'a drained node keeps its addresses',
+    file: 'core/announcement/preferences.ts',
+    change: ['name => drainOf(name, state)', '() => undefined'],
+    breaks: 'stops',
+    during: ['node-drained'],
+  },
+  {
+    name: 'a node sends routes before kube-proxy has written its rules',
+    file: 'control/speaker/forwarding/kube-proxy.ts',
+    change: ['.test(result.body) ? NOT_SYNCED : undefined', '.test(result.body) ? undefined : undefined'],
+    breaks: 'no-dead-route',
+    during: ['reboot', 'node-reset', 'node-removed'],
+  },
+  {
+    name: 'only memberlist finds a dead node',
+    file: 'control/speaker/membership/member-status.ts',
+    change: ['confirmedBy.some(other => other !== node && isGood(other))', 'false'],
+    breaks: 'served',
+    during: ['reboot'],
+  },
+  {
+    name: 'clients stay with the wrong node after a partition',
+    file: 'control/speaker/membership/announce-again.ts',
+    change: ['!before.members.has(node) && !before.expected.has(node)', 'false'],
+    breaks: 'served',
+    during: ['partition', 'one-way-loss', 'link-down'],
+  },
+  {
+    name: 'clients move while a speaker is frozen',
+    file: 'control/speaker/takeover/absences.ts',
+    change: ['if (limitMs === 0) return stopped', 'return stopped'],
+    breaks: 'connections-stay',
+    during: ['speaker-frozen'],
+  },
+  {
+    name: 'the recorded owner is ignored',
+    file: 'core/announcement/layer2.ts',
+    change: ['const recordedOwner = this.#candidates.recordedOwnerOf(announceable)', 'const recordedOwner = undefined'],
+    breaks: 'no-fail-back',
+    during: ['reboot', 'link-down'],
+    option: 'noFailBack',
+  },
+  {
+    name: 'a speaker without the API server never yields',
+    file: 'control/speaker/announce/outage.ts',
+    change: ['if (owner === undefined || this.#staleness === undefined) return undefined', 'return undefined'],
+    breaks: 'one-owner',
+    during: ['address-lost', 'api-unreachable'],
+  },
+]
+
+export const urlOf = ({ file }: PlantedFault) => new URL(`../../../src/${file}`, import.meta.url)
+
+/** The source of its file, with the fault in it. */
+export function plantedSource(fault: PlantedFault): string {
+  const [from, to] = fault.change
+  const parts = readFileSync(urlOf(fault), 'utf8').split(from)
+  if (parts.length === 2) return parts.join(to)
+  const problem = `src/${fault.file} has '${from}' ${parts.length - 1} times instead of once`
+  throw new Error(`the planted fault no longer applies, because ${problem}. Adapt it in planted/faults.ts.`)
+}

@@ -1,0 +1,40 @@
+/** What each seed stands for, and which seeds CI and a release run. */
+import { KINDS, overlappingFaults, type Scenario } from './scenario.ts'
+import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from './setup.ts'
+import { singleFault } from './single-fault.ts'
+
+const OPTIONS = { defaults: DEFAULT_OPTIONS, 'high availability': HIGH_AVAILABILITY, random: undefined }
+
+/** Seeds take these turns, beginning with seed 1. Half of them have the options that most users have. */
+const TURNS = [
+  { faults: 'single', options: ['defaults'] },
+  { faults: 'overlapping', options: ['random'] },
+  { faults: 'single', options: ['high availability'] },
+  { faults: 'overlapping', options: ['random'] },
+  { faults: 'overlapping', options: ['defaults', 'high availability'] },
+  { faults: 'overlapping', options: ['random'] },
+] as const
+
+/** In so many seeds, each kind of fault runs alone once with the defaults, and once with high availability. */
+const SEEDS_PER_PASS = TURNS.length * KINDS.length
+
+export const FIXED_SEEDS = {
+  ci: { first: 1, count: SEEDS_PER_PASS },
+  release: { first: SEEDS_PER_PASS + 1, count: 12 * SEEDS_PER_PASS },
+}
+
+const turnOf = (seed: number) => TURNS.at((seed - 1) % TURNS.length)!
+const roundOf = (seed: number) => Math.floor(Math.max(0, seed - 1) / TURNS.length)
+
+export function optionsOf(seed: number): keyof typeof OPTIONS {
+  const { options } = turnOf(seed)
+  return options[roundOf(seed) % options.length]!
+}
+
+export function scenarioOf(seed: number): Scenario {
+  const options = OPTIONS[optionsOf(seed)]
+  if (turnOf(seed).faults === 'overlapping') return overlappingFaults(seed, options)
+  const round = roundOf(seed)
+  const isEvenPass = Math.floor(round / KINDS.length) % 2 === 0
+  return singleFault(seed, KINDS[round % KINDS.length]!, options, isEvenPass ? 'long' : 'random')
+}
