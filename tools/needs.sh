@@ -5,7 +5,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/setup.sh"
 install_for_lab() {
   as_root || stop "this starts network namespaces: run it as root"
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
-    ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl sysctl=procps vtysh=frr birdc=bird2
+    ndisc6=ndisc6 conntrack=conntrack curl=curl iptables-nft=iptables openssl=openssl sysctl=procps vtysh=frr birdc=bird2
   install_kubectl
 }
 
@@ -48,7 +48,7 @@ install_for_cluster() {
   install_helm_3
   install_upstream_files || stop "upstream's manifests and charts could not be fetched: see the message above"
   install_for_lab
-  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
+  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"
   (install_radvd) || stop "radvd could not be unpacked: see the message above"

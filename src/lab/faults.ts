@@ -48,15 +48,32 @@ export class Faults {
 
   /** Kills every process of a node and takes its links down. */
   async kill(node: NodePlan): Promise<void> {
-    this.#killed.add(node.name)
-    this.#processes.signal(onNode(node.name), 'SIGKILL')
+    this.stopPrograms(node, 'SIGKILL')
     await this.#setCarrier(node.name, NETWORKS, false)
+  }
+
+  stopPrograms({ name }: NodePlan, signal: NodeJS.Signals): void {
+    this.#killed.add(name)
+    this.#processes.signal(onNode(name), signal)
+  }
+
+  /** Waits until the processes of a killed node have ended. The caller must start them again. */
+  async revive({ name }: NodePlan): Promise<void> {
+    await this.#processes.stop(onNode(name), 0)
+    this.#killed.delete(name)
   }
 
   /** Stops a process, or all processes of a node, with SIGSTOP. The kernel of the node still forwards packets. */
   freeze(name: string): void {
     this.#frozen.add(name)
-    this.#processes.signal(spec => spec.name === name || onNode(name)(spec), 'SIGSTOP')
+    this.#processes.signal(named(name), 'SIGSTOP')
+  }
+
+  /** A process stays frozen while either it or its node is. */
+  thaw(name: string): void {
+    this.#frozen.delete(name)
+    const staysFrozen = (spec: ProcessSpec) => [...this.#frozen].some(other => named(other)(spec))
+    this.#processes.signal(spec => named(name)(spec) && !staysFrozen(spec), 'SIGCONT')
   }
 
   async cut(name: string, networks: readonly Network[]): Promise<void> {
@@ -85,13 +102,11 @@ export class Faults {
   async heal(): Promise<NodePlan[]> {
     const { killed } = this
     const carriers = new Map([...this.#cut, ...killed.map(({ name }) => [name, new Set(NETWORKS)] as const)])
-    for (const name of this.#frozen) this.#processes.signal(spec => spec.name === name || onNode(name)(spec), 'SIGCONT')
-    this.#frozen.clear()
+    for (const name of this.#frozen) this.thaw(name)
     await Promise.all([...carriers].map(([name, networks]) => this.#setCarrier(name, [...networks], true)))
     await this.#apply(NO_FAULTS)
     this.#cut.clear()
-    await this.#processes.stop(spec => killed.some(({ name }) => name === spec.node), 0)
-    this.#killed.clear()
+    await Promise.all(killed.map(node => this.revive(node)))
     return killed
   }
 
@@ -109,3 +124,4 @@ export class Faults {
 }
 
 const onNode = (node: string) => (spec: ProcessSpec) => spec.node === node
+const named = (nodeOrProcess: string) => (spec: ProcessSpec) => [spec.node, spec.name].includes(nodeOrProcess)

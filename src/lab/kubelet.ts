@@ -67,6 +67,10 @@ export class Kubelet {
     await this.#serve({ name: `kubelet-${name}`, netns, node: name, env: { PORT: String(KUBELET_PORT) } })
   }
 
+  closePort({ name }: NodePlan): Promise<void> {
+    return this.#options.processes.stop(spec => spec.name === `kubelet-${name}`, 0)
+  }
+
   /** Starts the Pods of a node again, as a kubelet does after a boot. */
   async restartNode(node: NodePlan): Promise<void> {
     for (const sandbox of this.#on(node)) await this.#run(sandbox)

@@ -7,7 +7,7 @@ import { ControlPlane } from './control-plane.ts'
 import type { LanFaults } from './fault-rules.ts'
 import { Faults, type Network } from './faults.ts'
 import { Host } from './machine.ts'
-import { buildNetwork, renumberNode } from './network.ts'
+import { buildNetwork } from './network.ts'
 import { speakerPod } from './objects.ts'
 import { ownerOf } from './owner.ts'
 import { type LabOptions, type Parts, startParts } from './parts.ts'
@@ -205,12 +205,34 @@ export class Lab {
     this.#startedParts.nodeController.nodeUnreachable(plan)
   }
 
+  /** Ends all processes of a node with this signal. Its kernel keeps its links and its rules. */
+  stopPrograms(node: string, signal: NodeJS.Signals): void {
+    const plan = this.#planOf(node)
+    this.#faults.stopPrograms(plan, signal)
+    this.#startedParts.nodeController.nodeUnreachable(plan)
+  }
+
+  /** After `stopPrograms`, starts the Pods of the node again, without MetalLB's. */
+  async startPods(node: string): Promise<void> {
+    const plan = this.#planOf(node)
+    await this.#faults.revive(plan)
+    await this.#startedParts.kubelet.restartNode(plan)
+    await this.#catchUp(plan)
+  }
+
   /** Stops all processes of a node, or one process (`speaker-node1`), with SIGSTOP. */
   freeze(name: string): void {
     const plan = this.plan.nodes.find(node => node.name === name)
     if (plan === undefined && this.pid(name) === undefined) throw new RangeError(`no node or process '${name}'`)
     this.#faults.freeze(name)
     if (plan !== undefined) this.#startedParts.nodeController.nodeUnreachable(plan)
+  }
+
+  /** Undoes `freeze`, and leaves other faults as they are. */
+  async thaw(name: string): Promise<void> {
+    this.#faults.thaw(name)
+    const plan = this.plan.nodes.find(node => node.name === name)
+    if (plan !== undefined) await this.#catchUp(plan)
   }
 
   /** Takes links of a machine down; by default the LAN link only. */
@@ -223,17 +245,14 @@ export class Lab {
 
   /** Undoes `cut` for these links, and leaves other faults as they are. */
   async reconnect(node: string, networks: readonly Network[] = ['lan']): Promise<void> {
-    const { nodeController, proxy } = this.#startedParts
     const plan = this.#planOf(node)
     await this.#faults.reconnect(node, networks)
-    if (this.#faults.reachesApi(plan)) await nodeController.nodeReachable(plan)
-    await proxy.sync()
+    await this.#catchUp(plan)
   }
 
-  /** Gives a node another IPv4 address, while its processes keep running. */
-  async renumber(node: string, address: string): Promise<void> {
+  /** Writes the status of a node and of its Pods, as its kubelet does when the node has a new address. */
+  async reportStatus(node: string): Promise<void> {
     const plan = this.#planOf(node)
-    await renumberNode(this.plan, plan, address)
     await this.#startedParts.nodeController.report(plan, this.#faults.reachesApi(plan))
   }
 
@@ -296,7 +315,20 @@ export class Lab {
     start: (node: string) => this.#startedParts.proxy.startOn(node),
   }
 
+  /** The port at which speakers probe a kubelet. */
+  readonly kubeletPort = {
+    close: (node: string) => this.#startedParts.kubelet.closePort(this.#planOf(node)),
+    open: (node: string) => this.#startedParts.kubelet.openPort(this.#planOf(node)),
+  }
+
   // ── internals ──
+
+  /** A node that reaches the API server again becomes ready, and gets the current rules. */
+  async #catchUp(node: NodePlan): Promise<void> {
+    const { nodeController, proxy } = this.#startedParts
+    if (this.#faults.reachesApi(node)) await nodeController.nodeReachable(node)
+    await proxy.sync()
+  }
 
   async #step(what: string, work: () => Promise<unknown>): Promise<void> {
     if (this.#closing !== undefined) throw new Error(`lab '${this.plan.name}' is shutting down`)

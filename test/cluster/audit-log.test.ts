@@ -1,4 +1,5 @@
 /** Makes each of our accounts do all that it can, and compares its Roles with the API server's audit log. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -12,9 +13,9 @@ import {
   node,
   podsOf,
   rolledOut,
-  setPort,
   setServiceType,
 } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install, metallbResource, startRouter } from '../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
@@ -111,8 +112,8 @@ describe('the Roles', () => {
   }
 
   async function loseNode(): Promise<void> {
-    await setPort('node3', 'down')
-    await uses('controller', 'patch pods/status').finally(() => setPort('node3', 'up'))
+    await faults.inject('link-down', 'node3')
+    await uses('controller', 'patch pods/status').finally(() => faults.repair('link-down', 'node3'))
     await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'nodes', '--all')
     await rolledOut()
   }

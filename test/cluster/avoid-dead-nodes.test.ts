@@ -1,12 +1,13 @@
 /** With deploy/avoid-dead-nodes alone and 100 Services, each node is cut off in turn, and then one hangs. */
+
 import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { boundMs } from '../framework/guarantees/bounds.ts'
-import { addressesOf, apply, configure, emptyCluster, kubectl, node, setPort } from '../framework/kubernetes/cluster.ts'
+import { addressesOf, apply, configure, emptyCluster, kubectl, node } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { onAllMachines } from '../framework/kubernetes/machine.ts'
-import { setFrozen } from '../framework/kubernetes/setup/cgroups.ts'
 import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { NewConnections } from '../framework/traffic/new-connections.ts'
@@ -62,10 +63,7 @@ async function hasNoRules(name: string): Promise<boolean> {
   return !(await sh(node(name), 'nft list tables')).includes('metallb-avoid-dead-nodes')
 }
 
-const SET_FAULT = {
-  crash: (name: string, isOn: boolean) => setPort(name, isOn ? 'down' : 'up'),
-  hang: (name: string, isOn: boolean) => setFrozen(node(name).netns, isOn),
-}
+const KINDS = { crash: 'link-down', hang: 'node-hangs' } as const
 
 describe('avoiding dead nodes', () => {
   let frr: Frr
@@ -81,7 +79,7 @@ describe('avoiding dead nodes', () => {
   })
   after(() => frr?.stop())
 
-  async function measure(t: TestContext, dead: string, fault: keyof typeof SET_FAULT): Promise<void> {
+  async function measure(t: TestContext, dead: string, fault: keyof typeof KINDS): Promise<void> {
     const living = NODES.filter(name => name !== dead)
     await isRoutedTo(frr, 'bgp-90', NODES)
     const addresses = {
@@ -95,7 +93,7 @@ describe('avoiding dead nodes', () => {
     const flows = await Promise.all(addresses['layer 2, on another'].map(address => flowTo(t, address, dead)))
     const servers = (await Promise.all(living.map(apiServersOf))).flat()
     const times: Record<string, number> = {}
-    await SET_FAULT[fault](dead, true)
+    await faults.inject(KINDS[fault], dead)
     const failedAt = Date.now()
     try {
       if (HAS_OTHER_SERVERS && servers.includes(node(dead).address))
@@ -105,7 +103,7 @@ describe('avoiding dead nodes', () => {
         times[what] = Math.max(0, ...pair.flatMap(address => fresh.failures(address, failedAt, Infinity)))
       times['UDP flow'] = Math.max(...flows.map(({ movedAt = Infinity }) => movedAt)) - failedAt
     } finally {
-      await SET_FAULT[fault](dead, false)
+      await faults.repairAll()
     }
     t.diagnostic(`ms until the last failure: ${JSON.stringify(times)}`)
     for (const [what, ms] of Object.entries(times))

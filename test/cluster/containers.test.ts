@@ -1,4 +1,5 @@
 /** Controller and speaker as Pods: their restrictions, their objects, and how they end. */
+
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { configurationStates } from '../../src/api/index.ts'
@@ -16,8 +17,8 @@ import {
   reach,
   rolledOut,
   shell,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
+import { signalOn } from '../framework/kubernetes/machine.ts'
 import { until } from '../framework/until.ts'
 import { LAYER_2, layer2Yaml, peerYaml, resourceYaml, serviceYaml, webServers } from '../framework/workloads/index.ts'
 import { assertLacks, readFromBundle, takeBundle } from './bundle.ts'

@@ -2,6 +2,7 @@
  * `--fast-endpoint-removal`: clients stop reaching the Pods of a dead node within seconds, and those of living nodes
  * stay.
  */
+
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -9,6 +10,7 @@ import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configurationStates, events, type PodResource, pods } from '../../src/api/index.ts'
 import { Probe } from '../../src/lab/index.ts'
+import type { FaultKind } from '../framework/faults/kinds.ts'
 import {
   addressesOf,
   client,
@@ -20,9 +22,8 @@ import {
   NAMESPACE,
   reach,
   rolledOut,
-  setPort,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
@@ -47,8 +48,6 @@ const REPORT_MS = 3000
 const REQUEST_TIMEOUT_MS = 5000
 /** A request whose first packet was lost takes a second. */
 const SLOW_MS = 1000
-const SPEAKER = /metallb\.js speaker/
-const KUBELET = /kubelet --config/
 
 const MANIFEST = [
   DUAL_STACK_POOLS,
@@ -125,8 +124,8 @@ describe('fast endpoint removal', () => {
     t.after(() => Promise.all(probes.map(probe => probe.stop())))
     await until(() => probes.every(probe => probe.responsesSince(0).length >= 10), 'every address to answer')
 
-    t.after(() => setPort(lost, 'up'))
-    await setPort(lost, 'down')
+    t.after(() => faults.repair('link-down', lost))
+    await faults.inject('link-down', lost)
     const diedMs = Date.now()
     await succeedSince(probes, diedMs + REPORT_MS)
 
@@ -157,18 +156,18 @@ describe('fast endpoint removal', () => {
   })
 
   /** Checks that the speaker's absence, which the other speakers have noticed, has no consequence for Pods. */
-  async function isHarmless(stop: () => Promise<void>, resume: () => Promise<void>): Promise<void> {
+  async function isHarmless(...kinds: FaultKind[]): Promise<void> {
     const conditions = async () => (await webPods()).map(readiness)
     const atStart = await conditions()
     const address = announced[0]!
     await answersAlone(lost, address)
     try {
-      await stop()
+      for (const kind of kinds) await faults.inject(kind, lost)
       await successorOf(lost, address)
       for (const endMs = Date.now() + REPORT_MS; Date.now() < endMs; await sleep(100))
         assert.deepEqual(await reports(), [])
     } finally {
-      await resume()
+      await faults.repairAll()
     }
     await answersAlone(lost, address)
     assert.deepEqual(await conditions(), atStart)
@@ -177,19 +176,10 @@ describe('fast endpoint removal', () => {
   test('a frozen speaker on a living node causes no report, no change to a Pod and no error of kubelet', async () => {
     const errors = () => readFileSync(join(dir, lost, 'log/kubelet.log'), 'utf8').match(/TLS handshake error.*/g)
     const atStart = errors()
-    await isHarmless(
-      () => signalOn(lost, SPEAKER, 'SIGSTOP'),
-      () => signalOn(lost, SPEAKER, 'SIGCONT'),
-    )
+    await isHarmless('speaker-frozen')
     assert.deepEqual(errors(), atStart)
   })
 
   test('a killed speaker on a living node causes no report, and no Pod is touched', () =>
-    isHarmless(
-      async () => {
-        await signalOn(lost, KUBELET, 'SIGSTOP') // or it would restart the speaker at once
-        await signalOn(lost, SPEAKER, 'SIGKILL')
-      },
-      () => signalOn(lost, KUBELET, 'SIGCONT'),
-    ))
+    isHarmless('kubelet-stopped', 'speaker-killed')) // a kubelet would restart the speaker at once
 })

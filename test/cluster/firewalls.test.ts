@@ -1,4 +1,5 @@
 /** All features of the node agent, with a real firewall on each node and a client behind the router. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
@@ -14,8 +15,8 @@ import {
   plan,
   reach,
   rolledOut,
-  setPort,
 } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { MACHINES, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { sh } from '../framework/lab/commands.ts'
@@ -87,13 +88,13 @@ describe('the node agent behind a firewall', () => {
         })
 
       test('new connections avoid a dead node', async () => {
-        await setPort('node2', 'down')
+        await faults.inject('link-down', 'node2')
         try {
           await until(async () => /avoid-dead-nodes/.test(await sh(node('node1'), 'nft list tables')), 'the rules')
           for (const address of await addressesOf('lan'))
             for (let count = 0; count < 20; count++) assert.ok(await get(address, client), address)
         } finally {
-          await setPort('node2', 'up')
+          await faults.repair('link-down', 'node2')
         }
         await isRoutedTo(frr, 'bgp', NODES)
       })

@@ -1,4 +1,5 @@
 /** From a Service to a route at a router, through the Pods of frr-k8s. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { bgpAdvertisements, frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
@@ -18,7 +19,6 @@ import {
   rolledOut,
   setServiceType,
   shell,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
 import {
   hasRoutes,
@@ -28,6 +28,7 @@ import {
   restartSpeakerUnready,
   startRouter,
 } from '../framework/kubernetes/installation.ts'
+import { signalOn } from '../framework/kubernetes/machine.ts'
 import { BFD_MS, BGP_GUIDE, linkLocalOn } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'

@@ -1,4 +1,5 @@
 /** The speaker's Pod in FRR mode, with FRR, its reloader and frr-metrics. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { bgpSessionStates, configurationStates, serviceBGPStatuses } from '../../src/api/index.ts'
@@ -14,7 +15,6 @@ import {
   rolledOut,
   setServiceType,
   shell,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
 import {
   hasRoutes,
@@ -23,6 +23,7 @@ import {
   restartSpeakerUnready,
   startRouter,
 } from '../framework/kubernetes/installation.ts'
+import { signalOn } from '../framework/kubernetes/machine.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { until } from '../framework/until.ts'

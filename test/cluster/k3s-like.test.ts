@@ -1,4 +1,5 @@
 /** A network like that of k3s: VXLAN, kube-proxy's ports on loopback, and kube-router for NetworkPolicies. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import {
@@ -13,8 +14,8 @@ import {
   reach,
   rolledOut,
   router,
-  setPort,
 } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { Load, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
@@ -88,8 +89,8 @@ describe('a cluster like k3s', () => {
 
   test('another node takes the address of one that is cut off', async t => {
     const address = load.addressOn('node2')
-    await setPort('node2', 'down')
-    t.after(() => setPort('node2', 'up'))
+    await faults.inject('link-down', 'node2')
+    t.after(() => faults.repair('link-down', 'node2'))
     await successorOf('node2', address)
     await reach(address)
   })

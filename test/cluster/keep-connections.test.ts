@@ -2,9 +2,11 @@
  * With the component deploy/keep-connections, 100 open connections survive every planned move. They use IPv4 and IPv6,
  * behind a router that repeats ARP and NDP.
  */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
+import { waitFor } from '../../src/lab/index.ts'
 import {
   addressesOf,
   apply,
@@ -16,10 +18,11 @@ import {
   owner,
   plan,
   rolledOut,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
-import { answersHealthy, reboot, speakerLog } from '../framework/kubernetes/daemons.ts'
+import { answersHealthy, speakerLog } from '../framework/kubernetes/daemons.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
+import { machine, signalOn } from '../framework/kubernetes/machine.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
@@ -126,8 +129,7 @@ describe('keeping connections', () => {
     const open = await openTo(t, 'lan', 'bgp')
     old.close()
     assert.match(await ctl('drain', 'node3', '--wait-for-connections'), /no connection passes through it/)
-    await signalOn('node3', RETURN_PATH, 'SIGSTOP')
-    await reboot('node3', () => Promise.all([signalOn('node3', RETURN_PATH, 'SIGKILL'), noneBreaks(open)]))
+    await faults.during('reboot', 'node3', () => noneBreaks(open))
     await ctl('undrain', 'node3')
     await isOwnedBy('lan', 'node3')
     await isRoutedTo(frr, 'bgp', NODES)
@@ -138,13 +140,13 @@ describe('keeping connections', () => {
     await move('lan', 'node2')
     const old = await openTo(t, 'lan')
     const reopened: OpenConnections[] = []
-    await signalOn('node2', RETURN_PATH, 'SIGSTOP')
     const began = Date.now()
-    await reboot('node2', async () => {
+    await faults.during('reboot', 'node2', async () => {
       assert.deepEqual(await old.count(), { alive: 0, broken: 100, hung: 0 })
       t.diagnostic(`all were reset after ${Date.now() - began} ms`)
       reopened.push(await openTo(t, 'lan', 'bgp'))
     })
+    await waitFor(async () => (await machine('node2').signal(RETURN_PATH, 'SIGSTOP')) > 0, 'the agent to start', 60_000)
     const waits = (line: string) => line.includes('nodeNotForwarding') && Date.parse(line.split(' ')[0]!) > began
     await until(() => speakerLog('node2').some(waits), 'the speaker to start')
     await until(() => answersHealthy('node2'), 'kube-proxy to start')

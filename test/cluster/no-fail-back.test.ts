@@ -1,11 +1,12 @@
 /** With `--no-fail-back`, open connections break once when their node reboots, and not again when it returns. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { OWNER_ANNOTATION } from '../../src/core/service.ts'
 import type { Host } from '../../src/lab/index.ts'
 import { addressesOf, configure, kube, kubectl, metallbctl, plan, rolledOut } from '../framework/kubernetes/cluster.ts'
-import { reboot } from '../framework/kubernetes/daemons.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { applyComponent, install } from '../framework/kubernetes/installation.ts'
 import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
@@ -70,7 +71,7 @@ describe('--no-fail-back', () => {
     test(`no connection breaks when ${name} returns from a reboot; drained: ${isDrained}`, async t => {
       if (isDrained) assert.equal((await metallbctl('drain', name)).code, 0)
       let check!: () => Promise<void>
-      await reboot(name, async () => {
+      await faults.during('reboot', name, async () => {
         await until(async () => !(await records()).includes(name), 'the records of the new owners')
         check = await connect(t)
       })

@@ -1,8 +1,10 @@
 /** A node announces only what it can serve: no request fails, by layer 2 and by BGP, with IPv4 and IPv6. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { events, pods } from '../../src/api/index.ts'
 import { eventually } from '../framework/eventually.ts'
+import { deleteRules } from '../framework/faults/network.ts'
 import {
   addressesOf,
   apply,
@@ -13,16 +15,9 @@ import {
   node,
   owner,
   reach,
-  setPort,
 } from '../framework/kubernetes/cluster.ts'
-import {
-  answersHealthy,
-  deleteRules,
-  reboot,
-  speakerLog,
-  startKubeProxy,
-  stopKubeProxy,
-} from '../framework/kubernetes/daemons.ts'
+import { answersHealthy, speakerLog } from '../framework/kubernetes/daemons.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
@@ -113,13 +108,13 @@ describe('the health of nodes', () => {
   test('a node whose link is back takes nothing before kube-proxy has written its rules', async t => {
     const address = await addressOn('node3')
     const othersAddress = await addressOn('node1')
-    await setPort('node3', 'down')
+    await faults.inject('link-down', 'node3')
     await successorOf('node3', address)
     await routerLoses('node3')
     const announcesForOthers = (line: string) => line.includes('serviceAnnounced') && line.includes(othersAddress)
     await until(() => speakerLog('node3').some(announcesForOthers), 'node3 to take itself for the only node')
-    await stopKubeProxy('node3')
-    await deleteRules('node3')
+    await faults.inject('kube-proxy-stopped', 'node3')
+    await deleteRules(node('node3'))
     const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
       const staysAway = async (command: string, ...flags: string[]) => {
         await eventually(async () => {
@@ -130,8 +125,8 @@ describe('the health of nodes', () => {
         assert.notEqual(await owner(address), 'node3')
       }
       await withoutFirstSync(async () => {
-        await setPort('node3', 'up')
-        await staysAway('explain').finally(() => startKubeProxy('node3'))
+        await faults.repair('link-down', 'node3')
+        await staysAway('explain').finally(() => faults.repair('kube-proxy-stopped', 'node3'))
         await until(() => answersHealthy('node3'), "kube-proxy's health port to answer 200")
         await staysAway('diagnose', '--verbose')
       })
@@ -169,7 +164,7 @@ describe('the health of nodes', () => {
         await mustSucceed('drain', name)
         assert.notEqual(await owner(address), name)
         await kubectl('drain', name, '--ignore-daemonsets')
-        await reboot(name, () => routerLoses(name))
+        await faults.during('reboot', name, () => routerLoses(name))
         await kubectl('uncordon', name)
         await mustSucceed('undrain', name)
         // The former owner answers for up to 0.4 s more, if the new speaker has asked it to release the address.
@@ -184,11 +179,11 @@ describe('the health of nodes', () => {
     await isRoutedTo(frr, 'routed', NODES)
     const since = `--since-time=${new Date().toISOString()}`
     const summary = await noRequestFails(await reachable(serviceOf.get('node3')!, 'routed'), async () => {
-      for (const name of NODES) await stopKubeProxy(name)
+      for (const name of NODES) await faults.inject('kube-proxy-stopped', name)
       try {
         await until(async () => (await nodesWithEvent('noNodeForwards')).length === 3, 'an event on each Node')
       } finally {
-        for (const name of ['node1', 'node2']) startKubeProxy(name)
+        for (const name of ['node1', 'node2']) await faults.repair('kube-proxy-stopped', name)
       }
       try {
         await until(async () => (await nodesWithEvent('nodeForwarding')).includes('node1'), 'node1 to pass')
@@ -199,7 +194,7 @@ describe('the health of nodes', () => {
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
         assert.match((await metallbctl('diagnose', 'node', 'node3', '--verbose')).stdout, /health port does not answer/)
       } finally {
-        startKubeProxy('node3')
+        await faults.repair('kube-proxy-stopped', 'node3')
       }
       await isRoutedTo(frr, 'routed', NODES)
     })

@@ -1,10 +1,13 @@
 /** With default settings no open connection breaks while speakers are away, although the router repeats ARP and NDP. */
+
 import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ownerOf } from '../../src/lab/index.ts'
-import { addressesOf, client, configure, kubectl, plan, rolledOut, signalOn } from '../framework/kubernetes/cluster.ts'
+import { addressesOf, client, configure, kubectl, plan, rolledOut } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
+import { signalOn } from '../framework/kubernetes/machine.ts'
 import {
   clientBehindRouter,
   OpenConnections,
@@ -15,7 +18,6 @@ import { until } from '../framework/until.ts'
 import { echoServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
 
-const SPEAKER = /metallb\.js speaker/
 const FROZEN_MS = 2000
 /** In this time the router checks each entry again, and speakers send the gratuitous ARP that follows a return. */
 const AFTERMATH_MS = 5000
@@ -61,11 +63,8 @@ describe('100 open connections by layer 2, with both families and both policies'
     }
   }
 
-  async function freeze(node: string): Promise<void> {
-    await signalOn(node, SPEAKER, 'SIGSTOP')
-    await sleep(FROZEN_MS)
-    await signalOn(node, SPEAKER, 'SIGCONT')
-  }
+  const freeze = (node: string) => faults.during('speaker-frozen', node, () => sleep(FROZEN_MS))
+  const kill = (node: string) => faults.during('speaker-killed', node, async () => {})
 
   async function rollOut(): Promise<void> {
     await kubectl('rollout', 'restart', 'daemonset/speaker')
@@ -80,7 +79,7 @@ describe('100 open connections by layer 2, with both families and both policies'
     test(`a rolling update, and the router ${router}`, t => survive(t, how, rollOut))
   }
 
-  test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(node => signalOn(node, SPEAKER, 'SIGKILL'))))
+  test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(kill)))
 
   test('if kube-proxy hangs too, the clients of that node leave it, and those of other nodes stay', async t => {
     const owners: string[] = []

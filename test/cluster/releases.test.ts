@@ -2,8 +2,10 @@
  * From each earlier release to this one and back, under load. In between, speakers of both releases work together: one
  * node answers for each address, and another takes over when it is cut off.
  */
+
 import { before, describe, test } from 'node:test'
-import { emptyCluster, kubectl, reach, rolledOut, setPort } from '../framework/kubernetes/cluster.ts'
+import { emptyCluster, kubectl, reach, rolledOut } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { applyRelease, restartSpeaker } from '../framework/kubernetes/installation.ts'
 import { needs, RELEASES, type Release } from '../framework/kubernetes/setup/releases.ts'
 import { answersAlone, Load, successorOf } from '../framework/traffic/load.ts'
@@ -39,12 +41,12 @@ function tests(release: Release): void {
   for (const node of ['node3', 'node2'])
     test(`when ${node} is cut off, speakers of ${commit} and of this release agree on its successor`, async () => {
       const address = load.addressOn(node)
-      await setPort(node, 'down')
+      await faults.inject('link-down', node)
       try {
         await answersAlone(await successorOf(node, address), address)
         await reach(address)
       } finally {
-        await setPort(node, 'up')
+        await faults.repair('link-down', node)
       }
       await load.ownersAreTheSame()
     })

@@ -15,9 +15,9 @@ import {
   podsOf,
   reach,
   rolledOut,
-  signalOn,
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
+import { signalOn } from '../framework/kubernetes/machine.ts'
 import { sh } from '../framework/lab/commands.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { buildBirdConfig } from '../framework/routers/bird-config.ts'

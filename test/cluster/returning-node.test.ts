@@ -1,23 +1,10 @@
 /** A node returns with stalled watches, and a node gets another address without a reboot. */
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import {
-  addressesOf,
-  apply,
-  client,
-  dir,
-  kubectl,
-  node,
-  router,
-  setPort,
-  signalOn,
-} from '../framework/kubernetes/cluster.ts'
+import { addressesOf, apply, client, kubectl, node, router } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
-import { startAgain } from '../framework/kubernetes/setup/node.ts'
-import { sh } from '../framework/lab/commands.ts'
 import { arp } from '../framework/lab/harness.ts'
 import { claimsDuring } from '../framework/traffic/arp-claims.ts'
 import { answersAlone, Load } from '../framework/traffic/load.ts'
@@ -26,7 +13,6 @@ import { serviceYaml, webServers } from '../framework/workloads/index.ts'
 
 /** TCP retransmits after 13 s, and then after 26 s. */
 const LINK_DOWN_MS = 15_000
-const NEW_ADDRESS = '192.168.10.42'
 
 const localService = (name: string) => serviceYaml('local', name, 'externalTrafficPolicy: Local')
 
@@ -43,34 +29,26 @@ describe('node2', () => {
     await apply(servers.join('') + localService('node2'))
     const [local = ''] = await addressesOf('local')
     await answersAlone('node2', local)
-    await setPort('node2', 'down')
+    await faults.inject('link-down', 'node2')
     await apply(localService('node3'))
     await Promise.all([answersAlone('node3', local), sleep(LINK_DOWN_MS)])
     const claimed = await claimsDuring(client, node('node2'), async () => {
-      await setPort('node2', 'up')
+      await faults.repair('link-down', 'node2')
       await load.ownersAreTheSame()
     })
     assert.deepEqual(claimed, load.addresses.filter(address => load.owners.get(address) === 'node2').sort())
   })
 
   test('leaves its addresses when it is renumbered, and takes them back once kubelet has the new address', async () => {
-    const { address: old, mac } = node('node2')
-    const renumber = [
-      'sysctl -w net.ipv4.conf.eth0.promote_secondaries=1',
-      `ip address add ${NEW_ADDRESS}/24 dev eth0`,
-      `ip address delete ${old}/24 dev eth0`,
-    ]
-    await sh(node('node2'), renumber.join('\n'))
+    const { mac } = node('node2')
+    await faults.inject('node-renumbered', 'node2')
     for (const address of load.addresses)
       await until(async () => {
         const macs = await arp(router, address)
         return macs.length === 1 && macs[0] !== mac
       }, `another node alone to answer for ${address}`)
 
-    const command = join(dir, 'node2/kubelet.command')
-    writeFileSync(command, readFileSync(command, 'utf8').replace(old, NEW_ADDRESS))
-    await signalOn('node2', /^kubelet /, 'SIGKILL')
-    startAgain(join(dir, 'node2'), 'kubelet')
+    await faults.repair('node-renumbered')
     await load.ownersAreTheSame()
     await kubectl('wait', '--for=condition=Ready', '--timeout=2m', 'pod', '--selector=component=speaker')
   })

@@ -1,4 +1,5 @@
 /** A rollout stops at the first speaker that cannot load its configuration, and the only route is never withdrawn. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -15,7 +16,8 @@ import {
   reach,
   rolledOut,
 } from '../framework/kubernetes/cluster.ts'
-import { speakerLog, startKubeProxy, stopKubeProxy } from '../framework/kubernetes/daemons.ts'
+import { speakerLog } from '../framework/kubernetes/daemons.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { install, startRouter } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { noRequestFails } from '../framework/traffic/requests.ts'
@@ -170,9 +172,9 @@ describe('faults that MetalLB must not spread', () => {
     await kubectl('delete', 'bgppeer/second')
     await patch('bgppeer/tor', { nodeSelectors: [{ matchLabels: { 'kubernetes.io/hostname': 'node3' } }] })
     await hasRoutesFrom('ipv4', ['node3'])
-    t.after(() => startKubeProxy('node3'))
+    t.after(() => faults.repair('kube-proxy-stopped', 'node3'))
     const summary = await noRequestFails([routed], async () => {
-      await stopKubeProxy('node3')
+      await faults.inject('kube-proxy-stopped', 'node3')
       await until(() => speakerLog('node3').some(line => line.includes('nodeNotForwarding')), 'the check to fail')
     })
     t.diagnostic(summary)

@@ -1,7 +1,9 @@
 /** MetalLB as the README installs it: a client reaches Services by layer 2 and by BGP, also after a node has failed. */
+
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { eventually } from '../framework/eventually.ts'
+import { setPort } from '../framework/faults/network.ts'
 import {
   addressesOf,
   apply,
@@ -10,10 +12,11 @@ import {
   metallbctl,
   node,
   owner,
+  plan,
   reach,
-  setPort,
   shell,
 } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
 import { installAsReadmeSays, startRouter } from '../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
@@ -95,12 +98,12 @@ describe('an installation as in the README', () => {
 
   test('after a partition in which the carrier stayed, the owner announces its address again', async () => {
     const address = load.addressOn('node3')
-    await setPort('node3', 'nomaster')
+    await setPort(plan, 'node3', 'nomaster')
     try {
       await clientFollows(address, await successorOf('node3', address))
       await until(async () => (await nextHops()).length === 2, 'the router to notice')
     } finally {
-      await setPort('node3', 'master', 'br0')
+      await setPort(plan, 'node3', 'master br0')
     }
     await clientFollows(address, 'node3')
     await until(async () => (await nextHops()).length === 3, 'the route from node3 to be back')
@@ -109,7 +112,7 @@ describe('an installation as in the README', () => {
   test('when the node of the active controller is cut off, others take its addresses, routes and work', async () => {
     const lost = await until(nodeOfActiveController, 'an active controller')
     const address = load.addressOn(lost)
-    await setPort(lost, 'down')
+    await faults.inject('link-down', lost)
     try {
       await clientFollows(address, await successorOf(lost, address))
       await reach(address)
@@ -119,7 +122,7 @@ describe('an installation as in the README', () => {
       await addressesOf('late')
       assert.notEqual(await nodeOfActiveController(), lost)
     } finally {
-      await setPort(lost, 'up')
+      await faults.repair('link-down', lost)
     }
     await load.ownersAreTheSame()
   })

@@ -2,52 +2,71 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type PodResource, pods, services, validatingWebhookConfigurations } from '../../src/api/index.ts'
-import { Applier, Host, run, waitFor } from '../../src/lab/index.ts'
-import { NODES, type Options, type Scenario } from '../framework/faults/scenario.ts'
+import { type PodResource, pods, validatingWebhookConfigurations } from '../../src/api/index.ts'
+import { Host } from '../../src/lab/index.ts'
+import { controllerFlags, NODES, type Options, type Scenario, speakerFlags } from '../framework/faults/scenario.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import type { Header, Recorder, WatchedService } from '../framework/guarantees/history.ts'
 import { sysctl } from '../framework/lab/commands.ts'
 import { prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
+import { startTestbed, type Testbed } from '../framework/testbed/index.ts'
 import { until } from '../framework/until.ts'
-import { Injector } from './injector.ts'
-import { assignedTo, startRecording } from './record/index.ts'
+import { startRecording } from './record/index.ts'
 import { runsSpeaker } from './record/speakers.ts'
-import type { Testbed } from './testbed/testbed.ts'
+import { restorePods, runSchedule } from './schedule.ts'
 import { configuration, pod, routerConfig, SERVICES, service, UNCHECKED } from './workload.ts'
 
 export const HISTORY_FILE = 'history.jsonl'
+const HEALTH_PORTS = [10_256, ...SERVICES.flatMap(({ healthCheckNodePort }) => healthCheckNodePort ?? [])]
 
 export interface Experiment extends Scenario {
   readonly command: string
   readonly folder: string
-  readonly startTestbed: (record: Recorder) => Promise<Testbed>
+  /** The name of the lab, if the run needs one. */
+  readonly name: string
 }
 
-export async function runExperiment({ command, folder, options, schedule, startTestbed }: Experiment): Promise<void> {
+export async function runExperiment({ command, folder, options, schedule, name }: Experiment): Promise<void> {
   const file = join(folder, HISTORY_FILE)
   const record: Recorder = event => appendFileSync(file, `${JSON.stringify({ at: Date.now(), ...event })}\n`)
   await using stack = new AsyncDisposableStack()
-  const testbed = stack.adopt(await startTestbed(record), started => started.close())
+  const testbed = await startTestbed({
+    name,
+    speakerFlags: speakerFlags(options),
+    controllerFlags: controllerFlags(options),
+    components: [
+      ...(options.keepConnections ? (['keep-connections'] as const) : []),
+      ...(options.fastEndpointRemoval ? (['fast-endpoint-removal'] as const) : []),
+    ],
+    sysNice: true,
+    notReadyAfterMs: 20_000,
+    healthPorts: { ports: HEALTH_PORTS, areOpen: options.hasHealthPort },
+    onSpeakerReplaced: node => record({ kind: 'speaker', node, state: 'replaced' }),
+  })
+  stack.defer(() => testbed.close().finally(() => testbed.kube.connection.close()))
   stack.defer(() => testbed.saveLogs(folder))
   stack.adopt(await startRouter(testbed, options, folder), router => router.stop())
-  const header: Header = { command, options, services: await deploy(testbed, options), apiNode: testbed.apiNode }
+  const header: Header = {
+    command,
+    options,
+    services: await deploy(testbed, options),
+    apiNode: testbed.controls.apiNode,
+  }
   const first = await waitForStatus(testbed)
   if (!first.isClean) throw new Error(`the status is not clean before the first fault:\n${first.output}`)
 
   writeFileSync(file, `${JSON.stringify(header)}\n`)
   stack.use(await startRecording(testbed, header.services, record))
   await sleep(boundMs('established') + 1000)
-  const injector = new Injector(testbed, record)
-  await injector.run(schedule)
+  await runSchedule(testbed, schedule, record)
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.
   await until(() => testbed.plan.nodes.every(runsSpeaker), 'a speaker to run on each node')
-  await until(() => testbed.isRolledOut(), 'the rollout to end')
+  await testbed.rolledOut()
   // What the last faults have left behind needs this time to exceed its bound.
   const exemptMs = schedule.slice(-3).some(({ kind }) => kind === 'node-renumbered') ? boundMs('renumbered') : 0
   await sleep(exemptMs + boundMs('served') + 1000)
-  await injector.restorePods()
+  await restorePods(testbed)
   record({ kind: 'status', ...(await waitForStatus(testbed)) })
   record({ kind: 'end' })
 }
@@ -63,26 +82,19 @@ async function startRouter({ plan }: Testbed, options: Options, folder: string):
 
 async function deploy(testbed: Testbed, options: Options): Promise<WatchedService[]> {
   const { kube, plan } = testbed
-  const applier = new Applier(kube)
-  await applier.apply(NODES.flatMap(node => [pod(`web-${node}`, 'Cluster', node), pod(`local-${node}`, 'Local', node)]))
-  const unlessEarly = (error: Error) => (/failed calling webhook/.test(error.message) ? false : Promise.reject(error))
-  await until(() => applier.apply(configuration(plan, options)).then(() => true, unlessEarly), 'the webhook to answer')
+  await testbed.apply(NODES.flatMap(node => [pod(`web-${node}`, 'Cluster', node), pod(`local-${node}`, 'Local', node)]))
+  await testbed.apply(configuration(plan, options))
   await exemptFromWebhooks(testbed)
   const watched: WatchedService[] = []
   // One after the other, so that each run has the same addresses, and so the same owners.
   for (const planned of SERVICES) {
-    const object = service(planned)
-    await applier.apply([object])
-    const addresses = await waitFor(async () => {
-      const assigned = assignedTo(await kube.get(services, object.metadata))
-      return assigned.length > 0 && assigned
-    }, `addresses for ${planned.name}`)
-    watched.push({ ...planned, addresses })
+    await testbed.apply([service(planned)])
+    watched.push({ ...planned, addresses: await testbed.addressesOf(planned.name) })
   }
   const isReady = ({ status }: PodResource) =>
     status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
   await until(async () => (await kube.list(pods, { namespace: 'default' })).every(isReady), 'the Pods to be ready')
-  await until(() => testbed.isRolledOut(), 'the speakers to be ready')
+  await testbed.rolledOut()
   return watched
 }
 
@@ -94,9 +106,8 @@ async function exemptFromWebhooks({ kube }: Testbed): Promise<void> {
   }
 }
 
-async function waitForStatus({ kubeconfig }: Testbed): Promise<{ isClean: boolean; output: string }> {
-  const timeoutMs = boundMs('clean-status')
-  const argv = [process.execPath, 'bin/metallbctl.js', 'status', '--wait', `--timeout=${timeoutMs / 1000}s`]
-  const { code, stdout, stderr } = await run(argv, { env: { KUBECONFIG: kubeconfig }, timeoutMs: 2 * timeoutMs })
+async function waitForStatus(testbed: Testbed): Promise<{ isClean: boolean; output: string }> {
+  const timeout = `--timeout=${boundMs('clean-status') / 1000}s`
+  const { code, stdout, stderr } = await testbed.metallbctl('status', '--wait', timeout)
   return { isClean: code === 0, output: stdout + stderr }
 }

@@ -10,16 +10,15 @@ import { setPriority } from 'node:os'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { inside, tearDown } from '../../src/lab/index.ts'
-import { describeFault, FAULT_KINDS, type FaultKind, HARMLESS } from '../framework/faults/kinds.ts'
-import { NODES, scenarioOf } from '../framework/faults/scenario.ts'
+import { describeFault, ENDS_PROGRAMS, FAULT_KINDS, type FaultKind, HARMLESS } from '../framework/faults/kinds.ts'
+import { NODES, type ScheduledFault, scenarioOf } from '../framework/faults/scenario.ts'
 import { readHistory } from '../framework/guarantees/history.ts'
 import { check } from '../framework/guarantees/index.ts'
 import { report, timeline } from '../framework/guarantees/report.ts'
 import { metallbArchive } from '../framework/kubernetes/setup/images.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { type ClusterOptions, planOf } from '../framework/kubernetes/setup/start.ts'
-import { type Experiment, HISTORY_FILE, runExperiment } from './experiment.ts'
-import { startLabTestbed } from './testbed/lab.ts'
+import { HISTORY_FILE, runExperiment } from './experiment.ts'
 
 const LAB_ONLY: readonly FaultKind[] = ['node-renumbered', 'health-port-opens']
 
@@ -42,7 +41,8 @@ const kinds = (values.faults?.split(',') ?? usual) as FaultKind[]
 if (!/^\d{1,9}$/.test(values.seed)) refuse('--seed must be a number of up to nine digits')
 if (!kinds.every(kind => known.includes(kind))) refuse(`--faults must be some of ${known.join(',')}`)
 if (!/^\d*\.?\d+$/.test(values.minutes)) refuse('--minutes must be a number')
-const scenario = scenarioOf(Number(values.seed), Number(values.minutes) * 60_000, kinds)
+const drawn = scenarioOf(Number(values.seed), Number(values.minutes) * 60_000, kinds)
+const scenario = values.cluster ? { ...drawn, schedule: drawn.schedule.map(sparingControlPlane) } : drawn
 if (scenario.schedule.length === 0) refuse('these arguments give a schedule without a fault')
 
 const args = [`--seed=${values.seed}`, `--minutes=${values.minutes}`]
@@ -54,11 +54,17 @@ if (values.check !== undefined) checkFolder(values.check)
 else if (values['dry-run']) printScenario()
 else if (!values.cluster) await inLab()
 else if (process.env.TEST_CLUSTER === undefined) await inNewCluster()
-else await runAndCheck(async () => (await import('./testbed/cluster.ts')).startClusterTestbed(scenario.options))
+else await runAndCheck()
 
 function refuse(message: string): never {
   console.error(`metallb: ${message}`)
   process.exit(2)
+}
+
+/** The test needs the API server on the first node to inject faults and to record, so the last node stops instead. */
+function sparingControlPlane(fault: ScheduledFault): ScheduledFault {
+  const stopsPrograms = fault.kind === 'node-hangs' || ENDS_PROGRAMS.includes(fault.kind)
+  return stopsPrograms && fault.on[0] === NODES[0] ? { ...fault, on: NODES.slice(-1) } : fault
 }
 
 function printScenario(): void {
@@ -74,7 +80,7 @@ function checkFolder(folder: string): void {
   process.exitCode = result.violations.length === 0 ? 0 : 1
 }
 
-async function runAndCheck(startTestbed: Experiment['startTestbed']): Promise<void> {
+async function runAndCheck(): Promise<void> {
   const folder = resolve(`build/robustness/${values.cluster ? 'cluster' : 'lab'}-${values.seed}`)
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
@@ -84,13 +90,13 @@ async function runAndCheck(startTestbed: Experiment['startTestbed']): Promise<vo
   } catch {
     console.log('metallb: without the capability SYS_NICE, other work on this machine causes more stalls')
   }
-  await runExperiment({ ...scenario, command: args.join(' '), folder, startTestbed })
+  await runExperiment({ ...scenario, command: args.join(' '), folder, name })
   checkFolder(folder)
 }
 
 function inLab(): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => tearDown(name).finally(() => process.exit(1)))
-  return runAndCheck(record => startLabTestbed(name, scenario.options, record))
+  return runAndCheck()
 }
 
 /** Runs this program again inside the cluster's network. */

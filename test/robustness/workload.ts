@@ -1,6 +1,7 @@
 /** The configuration of MetalLB and of the router, and the Services that clients use. */
 import type { KubeObject } from '../../src/core/object.ts'
 import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
+import { addressesOf } from '../framework/faults/network.ts'
 import type { Options } from '../framework/faults/scenario.ts'
 import type { WatchedService } from '../framework/guarantees/history.ts'
 import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
@@ -98,11 +99,6 @@ export function configuration({ router }: Plan, { namesInterface, bfd, bgpNodes 
     }),
     resource('BGPPeer', 'second', { ...peer, peerAddress: router.address6, passwordSecret: PEER_SECRET.metadata }),
   ]
-}
-
-/** The two IPv4 addresses between which a node is renumbered. */
-export function addressesOf({ index }: NodePlan): string[] {
-  return [10, 110].map(first => `192.168.10.${first + index}`)
 }
 
 /** The router is both peers. It uses the routes of the first only, so the loss of the second must change nothing. */

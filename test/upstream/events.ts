@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict'
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ip, must } from '../../src/lab/index.ts'
-import { apply, client, kubectl, owner, plan, setPort } from '../framework/kubernetes/cluster.ts'
-import { deleteRules } from '../framework/kubernetes/daemons.ts'
-import { ALL_PROCESSES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
-import { limitCpu, setFrozen } from '../framework/kubernetes/setup/cgroups.ts'
+import { ip } from '../../src/lab/index.ts'
+import type { FaultKind } from '../framework/faults/kinds.ts'
+import { apply, client, kubectl, owner, plan } from '../framework/kubernetes/cluster.ts'
+import { faults } from '../framework/kubernetes/faults.ts'
+import { type Machine, SPEAKER } from '../framework/kubernetes/machine.ts'
+import { limitCpu } from '../framework/kubernetes/setup/cgroups.ts'
 import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
 import { namespaceOf } from './installations.ts'
 import type { Installation } from './results.ts'
@@ -31,85 +32,60 @@ export interface ClusterEvent {
   readonly maxSeconds?: number
 }
 
-const SPEAKER = /\bspeaker .*--lb-class=/
-const DROP_FORWARDED =
-  'add table inet host; add chain inet host forward { type filter hook forward priority 0; policy drop; }'
+const NODES = plan.nodes.map(({ name }) => name)
+const repair = () => faults.repairAll()
 
-const hang: ClusterEvent = {
-  run: ({ node }) => setFrozen(node.plan.netns, true),
-  repair: ({ node }) => setFrozen(node.plan.netns, false),
-}
-
-const powerLoss: ClusterEvent = {
-  run: ({ node }) => node.powerOff(),
-  repair: ({ node }) => node.powerOn(),
+/** These faults hit the node one after the other, and last. */
+function lasting(...kinds: FaultKind[]): ClusterEvent {
+  return {
+    async run({ node }) {
+      for (const kind of kinds) await faults.inject(kind, node.name)
+    },
+    repair,
+  }
 }
 
 export const EVENTS = {
-  hang,
-  'server-hang': { ...hang, hitsServer: true },
-  'kubeadm-reset': {
-    run: ({ node }) => node.stopKubernetes(),
-    repair: ({ node }) => node.startDaemons(),
-  },
-  'k3s-killall': {
-    async run({ node }) {
-      await node.stopKubernetes()
-      await deleteRules(node.name)
-      await node.must(['nft', DROP_FORWARDED])
-    },
-    async repair({ node }) {
-      await deleteRules(node.name)
-      await node.startDaemons()
-    },
-  },
-  reboot: {
-    async run({ node }) {
-      await node.signal(ALL_PROCESSES, 'SIGTERM')
-      await sleep(10_000)
-      await node.powerOff()
-    },
-    repair: ({ node }) => node.powerOn(),
-  },
+  hang: lasting('node-hangs'),
+  'server-hang': { ...lasting('node-hangs'), hitsServer: true },
+  'kubeadm-reset': lasting('programs-killed'),
+  'k3s-killall': lasting('node-reset', 'forwarding-dropped'),
+  reboot: { run: ({ node }) => shutDown(node, 10_000), repair },
   'shutdown-evpn': {
     async run({ node }) {
-      await setArpSuppression(node, true)
-      await node.signal(ALL_PROCESSES, 'SIGTERM')
-      await sleep(1000)
-      await node.powerOff()
+      await faults.inject('arp-suppressed', node.name)
+      await shutDown(node, 1000)
       assert.equal(await owner(node.plan.address), node.name, 'the switch does not answer for the node')
     },
-    async repair({ node }) {
-      await setArpSuppression(node, false)
-      await node.powerOn()
-    },
+    repair,
   },
-  'power-loss': { ...powerLoss, maxSeconds: 90 }, // enough for Kubernetes to mark the node as not ready
-  'server-power-loss': { ...powerLoss, hitsServer: true },
+  'power-loss': { ...lasting('reboot'), maxSeconds: 90 }, // enough for Kubernetes to mark the node as not ready
+  'server-power-loss': { ...lasting('reboot'), hitsServer: true },
   'power-loss-all': {
-    async run() {
-      await onAllMachines(node => node.powerOff())
-      await sleep(10_000)
-      await ip(plan.client.netns, ['neighbor flush dev eth0']) // the entries would expire at random times
-      await onAllMachines(node => node.powerOn())
-    },
+    run: () =>
+      faults.during('reboot', NODES, async () => {
+        await sleep(10_000)
+        await ip(plan.client.netns, ['neighbor flush dev eth0']) // the entries would expire at random times
+      }),
     maxSeconds: 90, // TCP's back-off has grown to a minute
   },
-  'link-flap': { run: ({ node }) => cutLinks([node], 2000) },
-  'switch-reboot': { run: () => cutLinks([...plan.nodes, plan.router, plan.client], 20_000) },
+  'link-flap': { run: ({ node }) => faults.during('link-down', node.name, () => sleep(2000)) },
+  'switch-reboot': { run: () => faults.during('link-down', [...NODES, 'router', 'client'], () => sleep(20_000)) },
   'router-reboot': {
-    async run({ router }) {
-      await setPort(plan.router.name, 'down')
-      await router.kill()
-      await sleep(40_000)
-      await router.start()
-      await setPort(plan.router.name, 'up')
-    },
+    run: ({ router }) =>
+      faults.during('router-reboot', 'router', async () => {
+        await router.kill()
+        await sleep(40_000)
+        await router.start()
+      }),
     maxSeconds: 90,
   },
   'frozen-speaker': {
-    run: async ({ node, installations }) => assert.equal(await node.signal(SPEAKER, 'SIGSTOP'), installations.length),
-    repair: ({ node }) => node.signal(SPEAKER, 'SIGCONT'),
+    async run({ node, installations }) {
+      assert.equal((await node.find(SPEAKER)).length, installations.length)
+      await faults.inject('speaker-frozen', node.name)
+    },
+    repair,
   },
   rollout: { run: ({ installations }) => Promise.all(installations.map(rollOutSpeakers)) },
   'rollout-new-clients': {
@@ -129,10 +105,10 @@ export const EVENTS = {
   },
   'delete-node': {
     run: ({ node }) => kubectl('delete', 'node', node.name),
-    repair: ({ node }) => restart(node, /^(kubelet|kube-proxy) /, 0), // a kubelet registers only when it starts
+    repair: ({ node }) => restartDaemons(node, 0), // a kubelet registers only when it starts
   },
-  'kubelet-restart': { run: ({ node }) => restart(node, /^(kubelet|kube-proxy) /, 10_000) },
-  'api-restart': { hitsServer: true, run: ({ node }) => restart(node, /^kube-apiserver /, 10_000) },
+  'kubelet-restart': { run: ({ node }) => restartDaemons(node, 10_000) },
+  'api-restart': { hitsServer: true, run: () => faults.during('api-server-stopped', [], () => sleep(10_000)) },
   'cpu-shortage': {
     countsRestarts: true,
     async run({ node, shortageMs }) {
@@ -148,28 +124,14 @@ export const EVENTS = {
 
 export type EventName = keyof typeof EVENTS
 
-async function cutLinks(machines: readonly { name: string }[], downMs: number): Promise<void> {
-  await Promise.all(machines.map(({ name }) => setPort(name, 'down')))
-  await sleep(downMs)
-  await Promise.all(machines.map(({ name }) => setPort(name, 'up')))
+async function shutDown({ name }: Machine, powerOffAfterMs: number): Promise<void> {
+  await faults.inject('node-shutdown', name)
+  await sleep(powerOffAfterMs)
+  await faults.inject('reboot', name)
 }
 
-/** The switch answers ARP and NDP for the node's own addresses, also when the node is off (RFC 9161). */
-async function setArpSuppression(node: Machine, isOn: boolean): Promise<void> {
-  const { name, mac, address, address6 } = node.plan
-  const verb = isOn ? 'replace' : 'delete'
-  await must(['bridge', '-n', plan.switch, 'fdb', verb, mac, 'dev', name, 'master', 'static'])
-  await ip(
-    plan.switch,
-    [address, address6].map(one => `neighbor ${verb} ${one} lladdr ${mac} dev br0`),
-  )
-  await setPort(name, 'type', 'bridge_slave', 'neigh_suppress', isOn ? 'on' : 'off')
-}
-
-async function restart(node: Machine, daemons: RegExp, downMs: number): Promise<void> {
-  await node.kill(daemons)
-  await sleep(downMs)
-  await node.startDaemons()
+function restartDaemons({ name }: Machine, downMs: number): Promise<void> {
+  return faults.during('kubelet-stopped', name, () => faults.during('kube-proxy-stopped', name, () => sleep(downMs)))
 }
 
 async function rollOutSpeakers(installation: Installation): Promise<void> {

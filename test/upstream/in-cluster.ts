@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { kube } from '../framework/kubernetes/cluster.ts'
+import { keepLogs, saveLogs } from '../framework/kubernetes/logs.ts'
 import { onAllMachines } from '../framework/kubernetes/machine.ts'
 import type { ComparedCluster } from './clusters.ts'
 import { EVENTS, type EventName } from './events.ts'
 import { Experiment } from './experiment.ts'
-import { keepLogs, saveLogs } from './logs.ts'
 import { rowsOf } from './report.ts'
 import { type EventResult, SERVICES } from './results.ts'
 
@@ -22,7 +22,7 @@ async function resultOf(event: EventName): Promise<EventResult> {
   }
 }
 
-setInterval(keepLogs, 2000).unref()
+keepLogs()
 try {
   if (cluster.hidesProxyHealth) await onAllMachines(machine => machine.bindProxyHealth('127.0.0.1'))
   await experiment.start()

@@ -1,8 +1,7 @@
 /** Faults in the filters of a node and in kube-proxy. */
 
-import { join } from 'node:path'
-import { signalOn } from '../../framework/kubernetes/cluster.ts'
-import { startAgain } from '../../framework/kubernetes/setup/node.ts'
+import { faults } from '../../framework/kubernetes/faults.ts'
+import { signalOn } from '../../framework/kubernetes/machine.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { service } from '../objects.ts'
@@ -119,9 +118,9 @@ export const NODE: readonly Fault[] = [
     name: 'kube-proxy does not run on the owner, which has lost its rules',
     async provoke(scene) {
       const owner = await scene.ownerOf()
-      await signalOn(owner, /^kube-proxy/, 'SIGKILL')
+      await faults.inject('kube-proxy-stopped', owner)
       await scene.shell(owner, `nft delete table ip kube-proxy; ip neighbor flush to ${await scene.addressOf('web')}`)
-      return async () => startAgain(join(scene.lab.dir, owner), 'kube-proxy')
+      return () => faults.repair('kube-proxy-stopped')
     },
     says: /kube-proxy.* node2|node2 .*kube-proxy/,
   },

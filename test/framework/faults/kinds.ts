@@ -1,6 +1,6 @@
 /** The kinds of faults, and what the active ones do to nodes and network. Injector and checker both go by this. */
 
-/** The faults that the injector has for real processes. */
+/** The faults of random schedules, with real processes and in the simulation. */
 export const FAULT_KINDS = [
   'link-down',
   'partition',
@@ -21,16 +21,16 @@ export const FAULT_KINDS = [
   'invalid-configuration',
   'pods-move',
   'service-burst',
-] as const
-
-/** Only the simulation has these. */
-export const SIMULATED_KINDS = [
   /** All processes of the node are frozen, and its kernel answers. */
   'node-hangs',
   /** They are killed and kube-proxy's rules go, as by k3s-killall.sh. */
   'node-reset',
   /** They get SIGTERM, as before a planned reboot. */
   'node-shutdown',
+] as const
+
+/** Of the random schedules, only those of the simulation have these. */
+export const SIMULATED_KINDS = [
   /** The node is new, and the Pod of its speaker is Pending. The repair lets it join. */
   'speaker-pending',
   'kubelet-stopped',
@@ -47,7 +47,17 @@ export const SIMULATED_KINDS = [
   'clock-jumps',
 ] as const
 
-export type FaultKind = (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number]
+/** No random schedule has these. */
+type ScriptedKind =
+  /** All processes of the node are killed and kube-proxy's rules stay, as by `kubeadm reset`. */
+  | 'programs-killed'
+  /** The node's firewall drops the packets that it should forward. */
+  | 'forwarding-dropped'
+  /** The switch answers ARP and NDP for the node's own addresses, also when the node is off (RFC 9161). */
+  | 'arp-suppressed'
+  | 'api-server-stopped'
+
+export type FaultKind = (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number] | ScriptedKind
 
 export interface Fault {
   readonly id: number
@@ -60,7 +70,7 @@ export interface Fault {
 
 export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed', 'router-reboot']
 /** These end all processes of a node. */
-export const ENDS_PROGRAMS: readonly FaultKind[] = [...POWER_OFF, 'node-reset', 'node-shutdown']
+export const ENDS_PROGRAMS: readonly FaultKind[] = [...POWER_OFF, 'node-reset', 'node-shutdown', 'programs-killed']
 
 /** These leave every node healthy. */
 export const HARMLESS: readonly FaultKind[] = [

@@ -82,7 +82,7 @@ function cuts(node: string, { nodes }: Options): Target[] {
   return [others, [...others, 'client', 'router'], others.slice(1)].map(towards => ({ on: [node], towards }))
 }
 
-const RECIPES: Readonly<Record<FaultKind, Recipe>> = {
+const RECIPES: Readonly<Partial<Record<FaultKind, Recipe>>> = {
   'link-down': { weight: 4, seconds: [1, 25], targets: oneNode, invites: ['pods-move'] },
   partition: { weight: 2, seconds: [1, 20], targets: cuts },
   'one-way-loss': {
@@ -174,10 +174,10 @@ export function scheduleOf(
     const free = kinds.filter(kind => !active.some(other => other.kind === kind && kind !== 'link-down'))
     if (active.length >= MAX_OVERLAP || free.length === 0) continue
     const last = active.find(fault => fault === schedule.at(-1))
-    const invited = (last && RECIPES[last.kind].invites?.filter(kind => free.includes(kind))) ?? []
-    const weighted = free.flatMap(kind => Array<FaultKind>(RECIPES[kind].weight).fill(kind))
+    const invited = (last && RECIPES[last.kind]!.invites?.filter(kind => free.includes(kind))) ?? []
+    const weighted = free.flatMap(kind => Array<FaultKind>(RECIPES[kind]!.weight).fill(kind))
     const kind = dice.pick(invited.length > 0 && dice.chance(0.7) ? invited : weighted)
-    const { seconds, targets } = RECIPES[kind]
+    const { seconds, targets } = RECIPES[kind]!
     schedule.push({
       id: schedule.length + 1,
       kind,

@@ -1,5 +1,4 @@
 /** The cluster of this test process, which run.ts starts on its client. */
-import { readFileSync } from 'node:fs'
 import { Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
@@ -102,27 +101,6 @@ export async function rolledOut(): Promise<void> {
 export async function oldPodsEnded(): Promise<void> {
   const isEnding = ({ metadata }: PodResource) => metadata.deletionTimestamp !== undefined
   await until(async () => !(await kube.list(pods, { namespace: NAMESPACE })).some(isEnding), 'the old Pods to end')
-}
-
-/** Changes the node's port on the switch: `down`, `up`, or `nomaster` to stop forwarding while the carrier stays. */
-export async function setPort(nodeName: string, ...settings: string[]): Promise<void> {
-  await must(['ip', '-n', plan.switch, 'link', 'set', nodeName, ...settings])
-}
-
-/** Sends a signal to the processes in the node's network whose command line matches. */
-export async function signalOn(nodeName: string, commandLine: RegExp, signal: NodeJS.Signals): Promise<void> {
-  const pids = (await must(['ip', 'netns', 'pids', node(nodeName).netns])).match(/\d+/g) ?? []
-  const matching = pids.filter(pid => commandLine.test(commandLineOf(pid)))
-  if (matching.length === 0) throw new Error(`no process on ${nodeName} matches ${commandLine}`)
-  for (const pid of matching) process.kill(Number(pid), signal)
-}
-
-export function commandLineOf(pid: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
-  } catch {
-    return '' // the process has ended
-  }
 }
 
 const GLOBAL_KINDS = 'validatingwebhookconfigurations,namespaces,crds,clusterroles,clusterrolebindings,priorityclasses'

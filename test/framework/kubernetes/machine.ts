@@ -1,13 +1,14 @@
-/** A node as a machine: its processes, its power and its boot. */
+/** A node as a machine: its processes and its boot. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { run, waitFor } from '../../../src/lab/index.ts'
 import { until } from '../until.ts'
-import { commandLineOf, dir, plan, setPort } from './cluster.ts'
-import { deleteRules } from './daemons.ts'
+import { dir, plan } from './cluster.ts'
 import { pidsOf, removeCgroup } from './setup/cgroups.ts'
 import { Node, startAgain } from './setup/node.ts'
 
+/** Ours and upstream's. */
+export const SPEAKER = /(^\/|metallb\.js )speaker /
 /** All processes but those that hold the node's namespaces. */
 export const ALL_PROCESSES = /^(?!unshare |nsenter |bash -ec hostname |sleep infinity )./
 
@@ -23,13 +24,13 @@ rm -rf /run/containerd /run/netns/cni-*`
 export class Machine extends Node {
   readonly name: string = this.plan.name
 
-  async #find(commandLine: RegExp): Promise<string[]> {
+  async find(commandLine: RegExp): Promise<string[]> {
     return (await pidsOf(this.plan.netns)).filter(pid => commandLine.test(commandLineOf(pid)))
   }
 
   /** Returns how many processes matched, those of Pods included. */
   async signal(commandLine: RegExp, signal: NodeJS.Signals): Promise<number> {
-    const pids = await this.#find(commandLine)
+    const pids = await this.find(commandLine)
     if (pids.length > 0) await run(['bash', '-c', `kill -${signal} ${pids.join(' ')}`]) // some may have ended
     return pids.length
   }
@@ -45,28 +46,24 @@ export class Machine extends Node {
     await removeCgroup(`${this.plan.netns}/kubepods`) // a starting kubelet would wait 3 s for each empty group
   }
 
-  async powerOff(): Promise<void> {
-    await setPort(this.name, 'down')
-    await this.stopKubernetes()
-    await deleteRules(this.name)
-  }
-
-  async powerOn(): Promise<void> {
-    await setPort(this.name, 'up')
-    await this.startDaemons()
-  }
-
-  /** Starts those that do not run, as systemd would. The later ones would exit without the earlier ones. */
+  /** Starts those that do not run, as systemd would. */
   async startDaemons(): Promise<void> {
-    await until(async () => {
-      await this.#startMissing('containerd', 'etcd', 'kube-apiserver')
-      const isApiReady = `kubectl --kubeconfig=${this.dir}/node.kubeconfig --request-timeout=5s get --raw=/readyz`
-      return this.must(['sh', '-ec', `ctr version; ${isApiReady}`]).catch(() => undefined)
-    }, `containerd and the API server to answer on ${this.name}`)
-    await this.#startMissing('kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'kubelet')
+    await this.startRuntimeAndControlPlane()
+    await this.startMissing('kube-proxy', 'kubelet')
   }
 
-  async #startMissing(...programs: string[]): Promise<void> {
+  /** The later daemons would exit without the earlier ones. */
+  async startRuntimeAndControlPlane(): Promise<void> {
+    const isApiReady = `kubectl --kubeconfig=${this.dir}/node.kubeconfig --request-timeout=5s get --raw=/readyz`
+    const check = this.has('kube-apiserver') ? `ctr version; ${isApiReady}` : 'ctr version'
+    await until(async () => {
+      await this.startMissing('containerd', 'etcd', 'kube-apiserver')
+      return this.must(['sh', '-ec', check]).catch(() => undefined)
+    }, `containerd and the API server to answer on ${this.name}`)
+    await this.startMissing('kube-controller-manager', 'kube-scheduler')
+  }
+
+  async startMissing(...programs: string[]): Promise<void> {
     const running = (await pidsOf(this.plan.netns)).map(pid => commandLineOf(pid).split(' ')[0])
     for (const program of programs) if (this.has(program) && !running.includes(program)) startAgain(this.dir, program)
   }
@@ -83,6 +80,24 @@ export class Machine extends Node {
 
 export const MACHINES: readonly Machine[] = plan.nodes.map(node => new Machine(node, join(dir, node.name)))
 
+export function machine(name: string): Machine {
+  return MACHINES.find(candidate => candidate.name === name)!
+}
+
+/** Sends a signal to the node's processes whose command line matches. There must be one. */
+export async function signalOn(name: string, commandLine: RegExp, signal: NodeJS.Signals): Promise<void> {
+  const count = await machine(name).signal(commandLine, signal)
+  if (count === 0) throw new Error(`no process on ${name} matches ${commandLine}`)
+}
+
 export function onAllMachines(action: (machine: Machine) => Promise<unknown>): Promise<unknown> {
   return Promise.all(MACHINES.map(action))
+}
+
+function commandLineOf(pid: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
+  } catch {
+    return '' // the process has ended
+  }
 }

@@ -7,11 +7,12 @@ import { systemRandom } from '../../../src/adapters/system/random.ts'
 import { endpointSlices, pods, SERVICE_NAME_LABEL, type ServiceResource, services } from '../../../src/api/index.ts'
 import { Host, ip, type NodePlan, type Plan } from '../../../src/lab/index.ts'
 import { silent } from '../../../src/ports/index.ts'
+import { addressesOf } from '../../framework/faults/network.ts'
 import { NODES } from '../../framework/faults/scenario.ts'
 import { onlyChanges, type Recorder, type WatchedService } from '../../framework/guarantees/history.ts'
+import type { Testbed } from '../../framework/testbed/testbed.ts'
 import { clientBehindRouter, repeatResolution } from '../../framework/traffic/connections/index.ts'
-import type { Testbed } from '../testbed/testbed.ts'
-import { addressesOf, NAMESPACE, SERVICES } from '../workload.ts'
+import { NAMESPACE, SERVICES } from '../workload.ts'
 import type { ClientSetup } from './client.ts'
 import { watchSpeaker } from './speakers.ts'
 
@@ -36,7 +37,7 @@ export async function startRecording(
   return stack
 }
 
-export function assignedTo({ status }: ServiceResource): string[] {
+function assignedTo({ status }: ServiceResource): string[] {
   return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
 }
 

@@ -26,12 +26,6 @@ function speakerOn({ netns }: NodePlan): number | undefined {
   return pids.find(pid => unlessGone(() => statSync(`/proc/${pid}/ns/net`).ino) === ino && isSpeaker(pid))
 }
 
-/** Does nothing if no speaker runs on the node. */
-export function signalSpeaker(node: NodePlan, signal: NodeJS.Signals): void {
-  const pid = speakerOn(node)
-  if (pid !== undefined) unlessGone(() => process.kill(pid, signal))
-}
-
 export function runsSpeaker(node: NodePlan): boolean {
   return speakerOn(node) !== undefined
 }

@@ -1,13 +1,16 @@
-/** The logs of an event: for each installation one file, with the lines of all its Pods in the order of time. */
+/** The logs of a cluster: for each of MetalLB's namespaces one file, with the lines of its Pods in the order of time. */
 import { cpSync, existsSync, globSync, linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { dir } from '../framework/kubernetes/cluster.ts'
-import { INSTALLATIONS } from './results.ts'
+import { dir } from './cluster.ts'
 
 const KEPT = join(dir, 'kept-logs')
 
 /** A kubelet deletes the logs of a Pod that has gone. A hard link keeps them. */
-export function keepLogs(): void {
+export function keepLogs(): NodeJS.Timeout {
+  return setInterval(linkLogs, 1000).unref()
+}
+
+function linkLogs(): void {
   mkdirSync(KEPT, { recursive: true })
   for (const file of globSync('node*/log/pods/metallb-*/*/*.log', { cwd: dir })) {
     const link = join(KEPT, file.replaceAll('/', ' '))
@@ -19,12 +22,13 @@ export function keepLogs(): void {
   }
 }
 
-export function saveLogs(folder: string, since: Date): void {
-  keepLogs()
-  for (const installation of INSTALLATIONS) {
-    const files = readdirSync(KEPT).filter(file => file.includes(`metallb-${installation}_`))
-    const lines = files.flatMap(file => linesOf(file, since))
-    writeFileSync(join(folder, `${installation}.log`), lines.sort().join(''))
+export function saveLogs(folder: string, since = new Date(0)): void {
+  linkLogs()
+  const files = readdirSync(KEPT)
+  const namespaceOf = (file: string) => file.match(/ (metallb-[^_]+)_/)![1]
+  for (const namespace of new Set(files.map(namespaceOf))) {
+    const lines = files.filter(file => namespaceOf(file) === namespace).flatMap(file => linesOf(file, since))
+    writeFileSync(join(folder, `${namespace}.log`), lines.sort().join(''))
   }
   for (const file of globSync(['router.log', 'node*/log/kube{let,-proxy}.log'], { cwd: dir }))
     cpSync(join(dir, file), join(folder, file.replace('/log/', '-')))

@@ -1,12 +1,13 @@
 /** Plays kubelet and the DaemonSet controller for a lab's speakers: restarts, and rollouts that respect readiness. */
 import type { Lab } from '../../../src/lab/index.ts'
-import type { Recorder } from '../../framework/guarantees/history.ts'
 
 const SYNC_MS = 500
 
 interface SpeakerPod {
   readonly node: string
   hasKubelet: boolean
+  /** The signal that has ended or frozen all processes of the node. */
+  signal?: NodeJS.Signals | undefined
   reachesApi: boolean
   isOutdated: boolean
   isDeleted: boolean
@@ -15,13 +16,13 @@ interface SpeakerPod {
 
 export class DaemonSet {
   readonly #lab: Lab
-  readonly #record: Recorder
+  readonly #onReplaced: ((node: string) => void) | undefined
   readonly #pods: readonly SpeakerPod[]
   readonly #timer = setInterval(() => this.#sync(), SYNC_MS)
 
-  constructor(lab: Lab, record: Recorder) {
+  constructor(lab: Lab, onReplaced?: (node: string) => void) {
     this.#lab = lab
-    this.#record = record
+    this.#onReplaced = onReplaced
     this.#pods = lab.plan.nodes.map(({ name }) => ({
       node: name,
       hasKubelet: true,
@@ -50,9 +51,16 @@ export class DaemonSet {
 
   #sync(): void {
     for (const pod of this.#pods) {
-      const runs = this.#lab.pid(`speaker-${pod.node}`) !== undefined
-      if (pod.state === 'ready' && !runs) pod.state = 'ended'
-      else if (pod.state === 'ended' && pod.hasKubelet) void this.#start(pod)
+      const pid = this.#lab.pid(`speaker-${pod.node}`)
+      const runs = pid !== undefined
+      if (pod.state === 'ready' && !runs) {
+        pod.state = 'ended'
+        continue // a kubelet needs a moment too
+      }
+      // A start that was under way may have missed the signal.
+      if (pod.state === 'starting' && runs && pod.signal !== undefined) process.kill(pid, pod.signal)
+      if (!hasKubelet(pod)) continue
+      if (pod.state === 'ended') void this.#start(pod)
       else if (pod.isDeleted && pod.reachesApi && runs) void this.#stop(pod)
     }
     const next = this.#pods.find(({ isOutdated }) => isOutdated)
@@ -60,7 +68,7 @@ export class DaemonSet {
   }
 
   async #stop(pod: SpeakerPod): Promise<void> {
-    this.#record({ kind: 'speaker', node: pod.node, state: 'replaced' })
+    this.#onReplaced?.(pod.node)
     pod.isDeleted = false
     pod.isOutdated = false
     pod.state = 'stopping'
@@ -78,6 +86,10 @@ export class DaemonSet {
   }
 }
 
-function isAvailable({ state, isDeleted, reachesApi }: SpeakerPod): boolean {
-  return state === 'ready' && reachesApi && !isDeleted
+function hasKubelet(pod: SpeakerPod): boolean {
+  return pod.hasKubelet && pod.signal === undefined
+}
+
+function isAvailable(pod: SpeakerPod): boolean {
+  return pod.state === 'ready' && hasKubelet(pod) && pod.reachesApi && !pod.isDeleted
 }
