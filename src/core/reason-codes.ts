@@ -35,6 +35,7 @@ export type AllocationCode =
   | 'poolChosen'
   | 'poolFull'
   | 'portInUse'
+  | 'portOfNode'
   | 'prefixUnknown'
   | 'quarantined'
   | 'quotaReached'
@@ -52,6 +53,7 @@ export type AllocationCode =
 
 /** Why a node announces a Service, or does not. */
 export type AnnouncementCode =
+  | 'addressOfNode'
   | 'aggregateLeavesPool'
   | 'aggregateWithLocalPolicy'
   | 'announceFailed'

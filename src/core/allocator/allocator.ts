@@ -113,7 +113,9 @@ export class Allocator {
   /** The nodes, pods, cluster IPs and external IPs that have the address too. */
   clusterUsersOf(address: Address): UsedRange[] {
     const place = this.#table.find(address)
-    if (place === undefined || !place.state.spaces[place.family].isUsedByCluster(place.rank)) return []
+    if (place === undefined) return []
+    const space = place.state.spaces[place.family]
+    if (!space.isOfNodes && !space.isUsedByCluster(place.rank)) return []
     return place.state.clusterUse.filter(({ range }) => rangeContains(range, address))
   }
 

@@ -7,6 +7,7 @@ import { type Address, type Family, formatAddress, type Range } from '../ip/inde
 import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
+import { isBuggy, rangeCapacity } from './capacity.ts'
 import { portNames } from './share.ts'
 import { FOREIGN_SERVICE, isForeign } from './tenants.ts'
 
@@ -15,6 +16,8 @@ export interface UsedRange {
   readonly range: Range
   /** The user in readable form: `node worker-1`. */
   readonly by: string
+  /** A single address in a Node's status, or on an interface of a node. */
+  readonly isOfNode?: true
   /** For an entry of `spec.externalIPs`: kube-proxy takes only the ports of its Service. */
   readonly external?: Pick<Service, 'key' | 'ports'>
   /** The key of a Service that has the address from another load balancer. */
@@ -36,15 +39,18 @@ export function clusterUseProblems(pools: readonly Pool[], used: readonly UsedRa
   return pools.flatMap(pool =>
     pool.entries.flatMap((_, index): Problem[] => {
       const users = (parts.get(pool) ?? []).filter(({ entry }) => entry === index)
-      return users.length === 0 ? [] : [problemOf(pool, index, users)]
+      return users.length === 0 ? [] : [problemOf(pool, index, users, parts.get(pool)!)]
     }),
   )
 }
 
-function problemOf({ namespace, name, entries }: Pool, index: number, users: readonly UsedRange[]): Problem {
+function problemOf(pool: Pool, index: number, users: readonly UsedRange[], all: readonly UsedRange[]): Problem {
+  const { namespace, name, entries, ranges } = pool
   const named = shortList(users.map(({ range, by }) => `${formatRange(range)} (${by})`))
   const message = `${entries[index]} has addresses that the cluster uses itself: ${named}`
-  const hint = 'remove them from the pool: Services get them only on request, and then two hosts answer'
+  const hint = hasOnlyNodeAddresses(pool, ranges[index]!.family, all)
+    ? 'the pool has no others, so Services get them, and take their ports from the nodes'
+    : 'remove them from the pool: Services get them only on request, and then two hosts answer'
   const path = `spec.addresses[${index}]`
   return { kind: 'IPAddressPool', namespace, name, path, message, hint, severity: 'warning' }
 }
@@ -65,6 +71,21 @@ export function clusterUseOf(pools: readonly Pool[], used: readonly UsedRange[])
     }
   }
   return found
+}
+
+/**
+ * Such a pool is meant for Services, as on a single rented server, so automatic choice does not skip its addresses.
+ * Each family counts by itself, because a server often has one IPv4 address and a whole IPv6 prefix.
+ */
+export function hasOnlyNodeAddresses(
+  { ranges, avoidBuggyIPs }: Pool,
+  family: Family,
+  used: readonly UsedRange[],
+): boolean {
+  const values = used.flatMap(({ range, isOfNode }) => (isOfNode && range.family === family ? range.first : []))
+  const offered = new Set(values.filter(value => !(avoidBuggyIPs && family === 'ipv4' && isBuggy(value))))
+  const capacities = ranges.filter(range => range.family === family).map(range => rangeCapacity(range, avoidBuggyIPs))
+  return offered.size > 0 && BigInt(offered.size) === capacities.reduce((sum, capacity) => sum + capacity, 0n)
 }
 
 interface Entry {

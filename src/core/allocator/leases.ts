@@ -45,7 +45,8 @@ export function firstUnshared(
     const rank = address && space.offers(address.value) ? space.rankOf(address.value) : undefined
     if (rank !== undefined && !space.uses.has(rank)) return rank
   }
-  return space.lastUsable(holding).find(rank => !space.uses.has(rank)) ?? space.lowestFree
+  const last = space.lastUsable(holding).find(rank => !space.uses.has(rank))
+  return last ?? (space.portTakenFromNode(holding) === undefined ? space.lowestFree : undefined)
 }
 
 /**

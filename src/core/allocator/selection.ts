@@ -1,13 +1,14 @@
 /** Chooses pool and addresses for a Service that holds none. */
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import type { AllocationCode, Reason } from '../reason.ts'
+import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { unknownPrefix } from './host-parts.ts'
 import { firstUnshared, firstUsable } from './leases.ts'
 import { quotaReason } from './limits.ts'
+import { portOfNodeReason } from './ports-of-nodes.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'
 import type { Holding, Space } from './space.ts'
@@ -16,6 +17,7 @@ import { quote } from './text.ts'
 
 /**
  * The pools in the order in which they are tried: first those with a serviceAllocation, by priority, then the others.
+ * Among the others, those with only addresses of nodes come last.
  */
 export interface Candidates {
   readonly pinned: readonly PoolState[]
@@ -26,7 +28,8 @@ export function candidatesOf(states: readonly PoolState[]): Candidates {
   const pinned = states.filter(({ pool }) => pool.allocation !== undefined)
   const open = states.filter(({ pool }) => pool.allocation === undefined)
   pinned.sort((a, b) => comparePinned(a.pool, b.pool))
-  open.sort((a, b) => compareNames(a.pool, b.pool))
+  const isOfNodes = ({ spaces }: PoolState) => Number(spaces.ipv4.isOfNodes || spaces.ipv6.isOfNodes)
+  open.sort((a, b) => isOfNodes(a) - isOfNodes(b) || compareNames(a.pool, b.pool))
   return { pinned, open }
 }
 
@@ -131,7 +134,7 @@ export function chooseOther(state: PoolState, family: Family, holding: Holding):
   if (rank !== undefined && !unknownPrefix(state.pool, family))
     return { family, value: state.spaces[family].addressAt(rank) }
   const { name } = state.pool
-  const reasons = [poolReason(state.pool, ...lack(state, family))]
+  const reasons = [lack(state, holding, [family])]
   return new AllocationRefusal(`no available IPs in pool ${name} for ${family} IPFamily`, reasons, [
     { kind: 'pool', pool: name, family },
   ])
@@ -142,7 +145,7 @@ export function chooseMore(state: PoolState, family: Family, holding: Holding): 
   const { pool, spaces } = state
   const rank = firstUnshared(state, family, holding)
   if (rank !== undefined && !unknownPrefix(pool, family)) return { family, value: spaces[family].addressAt(rank) }
-  const reasons = [poolReason(pool, ...lack(state, family))]
+  const reasons = [lack(state, holding, [family])]
   const needs: Need[] = [{ kind: 'pool', pool: pool.name, family }]
   return new AllocationRefusal(`no available IPs in pool ${pool.name} for ${family} IPFamily`, reasons, needs)
 }
@@ -202,19 +205,22 @@ function unsuitable(state: PoolState, service: Service, holding: Holding, reques
   const quota = quotaReason(state, service)
   if (quota !== undefined) return quota
   const offer = offerOf(state, holding, request)
-  return poolReason(pool, ...lack(state, ...familiesIn(request).filter(family => offer[family] === undefined)))
+  const missing = familiesIn(request).filter(family => offer[family] === undefined)
+  return lack(state, holding, missing)
 }
 
-function lack({ pool, spaces, clusterUse }: PoolState, ...families: Family[]): [AllocationCode, string] {
+function lack({ pool, spaces, clusterUse }: PoolState, holding: Holding, families: readonly Family[]): Reason {
   const none = families.filter(family => spaces[family].capacity === 0n)
-  if (none.length > 0) return ['familyMissing', `has no ${none.join(' and no ')} addresses`]
+  if (none.length > 0) return poolReason(pool, 'familyMissing', `has no ${none.join(' and no ')} addresses`)
   const [unknown] = families.flatMap(family => unknownPrefix(pool, family) ?? [])
-  if (unknown !== undefined) return ['prefixUnknown', unknown.message]
+  if (unknown !== undefined) return unknown
+  const [port] = families.flatMap(family => spaces[family].portTakenFromNode(holding) ?? [])
+  if (port !== undefined) return portOfNodeReason(pool, port)
   const counts = families.map(family => `${spaces[family].uses.size}/${spaces[family].capacity} ${family}`)
   const sum = (count: (space: Space) => bigint) => families.reduce((all, family) => all + count(spaces[family]), 0n)
   const [back, used] = [sum(space => space.heldBack), sum(space => space.usedByCluster)]
   const kept = back === 0n ? '' : `, ${back} reserved or in quarantine`
   const [first] = clusterUse.filter(({ range }) => families.includes(range.family))
   const lost = used === 0n || first === undefined ? '' : `, ${used} used by the cluster itself, as by ${first.by}`
-  return ['poolFull', `exhausted (${counts.join(' and ')} addresses in use${kept}${lost})`]
+  return poolReason(pool, 'poolFull', `exhausted (${counts.join(' and ')} addresses in use${kept}${lost})`)
 }

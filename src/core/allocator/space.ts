@@ -2,6 +2,7 @@ import type { Reservation } from '../config/index.ts'
 import { type Address, type Family, type Range, rangeSize } from '../ip/index.ts'
 import { addCounts, isBuggy, rangeCapacity } from './capacity.ts'
 import { MergedIntervals } from './merged-intervals.ts'
+import { portOfNodeIn } from './ports-of-nodes.ts'
 import { QuarantinedAddresses } from './quarantined-addresses.ts'
 import { FreeRanks } from './ranks.ts'
 import { ReservedRanges } from './reserved-ranges.ts'
@@ -40,6 +41,8 @@ export class Space {
   readonly family: Family
   /** The number of addresses that can be assigned, saturated. */
   readonly capacity: bigint
+  /** All its addresses are those of nodes. */
+  readonly isOfNodes: boolean
   /** Addresses in use, by rank. */
   readonly uses = new Map<bigint, Use>()
   readonly #ranges: { first: bigint; last: bigint; rank: bigint }[] = []
@@ -68,7 +71,9 @@ export class Space {
     reservations: readonly Reservation[] = [],
     usedByCluster: readonly Range[] = [],
     sharing: SharingRules = {},
+    isOfNodes = false,
   ) {
+    this.isOfNodes = isOfNodes
     this.family = family
     this.#sharing = sharing
     this.#avoidBuggyIPs = avoidBuggyIPs && family === 'ipv4'
@@ -214,11 +219,17 @@ export class Space {
     return this.#unremembered.lowest() ?? this.#free.lowest()
   }
 
+  /** The port that the Service would take from a node. It then gets only an address that it requests or has reserved. */
+  portTakenFromNode({ ports }: Holding): string | undefined {
+    return this.isOfNodes ? portOfNodeIn(ports) : undefined
+  }
+
   /** The rank that the Service gets: its reserved one, its last one, one that its group shares, or a free one. */
   firstUsable(holding: Holding): bigint | undefined {
     const { key } = holding
     const [last] = this.lastUsable(holding)
     if (last !== undefined && this.reservationOf(last)?.owner === key) return last
+    if (this.portTakenFromNode(holding) !== undefined) return this.#reservedFor(key)
     const own = this.#reservedFor(key) ?? last ?? this.#quarantinedFor(key)
     return own ?? this.firstShareable(holding) ?? this.lowestFree
   }
@@ -233,7 +244,7 @@ export class Space {
       if (use !== undefined) return !use.holders.has(key) && this.#canJoin(rank, holding)
       if ((this.quarantine.get(rank)?.key ?? key) !== key) return false
       const reservation = this.reservationOf(rank)
-      return reservation === undefined ? !this.isUsedByCluster(rank) : reservation.owner === key
+      return reservation === undefined ? !this.#needsRequest(rank, holding) : reservation.owner === key
     })
   }
 
@@ -242,9 +253,13 @@ export class Space {
     return this.#shared.get(groupIn(this.#sharing, holding.share))?.find(rank => this.#canJoin(rank, holding))
   }
 
+  #needsRequest(rank: bigint, holding: Holding): boolean {
+    return this.isUsedByCluster(rank) || this.portTakenFromNode(holding) !== undefined
+  }
+
   #canJoin(rank: bigint, holding: Holding): boolean {
     const use = this.uses.get(rank)!
-    if (use.group === '' || use.group !== groupIn(this.#sharing, holding.share) || this.isUsedByCluster(rank))
+    if (use.group === '' || use.group !== groupIn(this.#sharing, holding.share) || this.#needsRequest(rank, holding))
       return false
     if (this.#sharing.shareWithinNamespace && hasOtherNamespace(use, holding)) return false
     return clashingPort(use, holding) === undefined

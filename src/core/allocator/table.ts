@@ -1,6 +1,6 @@
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import type { UsedPart } from './cluster-use.ts'
+import { hasOnlyNodeAddresses, type UsedPart } from './cluster-use.ts'
 import type { KnownLeases } from './known-leases.ts'
 import { Space } from './space.ts'
 
@@ -21,8 +21,11 @@ export class PoolState {
     this.leases = leases
     this.pool = pool
     this.clusterUse = clusterUse
-    const used = clusterUse.map(({ range }) => range)
-    const space = (family: Family) => new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, used, pool)
+    const space = (family: Family) => {
+      const isOfNodes = hasOnlyNodeAddresses(pool, family, clusterUse)
+      const skipped = clusterUse.flatMap(({ range, isOfNode }) => (isOfNodes && isOfNode ? [] : range))
+      return new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, skipped, pool, isOfNodes)
+    }
     this.spaces = { ipv4: space('ipv4'), ipv6: space('ipv6') }
   }
 }

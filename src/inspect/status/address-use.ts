@@ -1,6 +1,14 @@
 /** Answers "who has this address?". */
 import { parseService, type ServiceResource } from '../../api/index.ts'
-import { isBuggy, requestedAddresses, TO_ANNOUNCE, type UsedRange } from '../../core/allocator/index.ts'
+import {
+  clusterUseOf,
+  hasOnlyNodeAddresses,
+  isBuggy,
+  requestedAddresses,
+  TO_ANNOUNCE,
+  type UsedRange,
+} from '../../core/allocator/index.ts'
+import type { Pool } from '../../core/config/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
 import { poolHas, withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { objectKey } from '../../core/object.ts'
@@ -47,8 +55,11 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     return { state: 'unknown', summary: 'belongs to no Service that you may list, and you may not list all' }
   if (areUnread(cluster, 'ipaddresspools'))
     return { state: 'unknown', summary: 'belongs to no Service; you may not list the pools' }
-  const users = addressesInUse(cluster).filter(({ range }) => rangeContains(range, address))
-  if (users.length > 0) return usedByCluster(users, place?.name)
+  const used = addressesInUse(cluster)
+  const users = used.filter(({ range }) => rangeContains(range, address))
+  const isAssigned =
+    place?.pool !== undefined && users.every(({ isOfNode }) => isOfNode) && isNodePool(place.pool, address, used)
+  if (users.length > 0) return usedByCluster(users, place?.name, isAssigned)
   const notes = areUnread(cluster, 'nodes') ? ['not known: whether a node has it; you may not list the nodes'] : []
   const protocol = address.family === 'ipv4' ? 'arp' : 'ndp'
   const fix = `metallbctl probe ${protocol} ${formatAddress(address)} shows who answers for it`
@@ -80,11 +91,18 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
   return { state: 'free', summary: `is free, in pool ${name}`, notes }
 }
 
-function usedByCluster(users: readonly UsedRange[], pool: string | undefined): Answer {
+function isNodePool(pool: Pool, { family }: Address, used: readonly UsedRange[]): boolean {
+  return hasOnlyNodeAddresses(pool, family, clusterUseOf([pool], used).get(pool) ?? [])
+}
+
+function usedByCluster(users: readonly UsedRange[], pool: string | undefined, isAssigned: boolean): Answer {
   const names = shortList(
     users.map(({ by, external }) => (external ? `spec.externalIPs of Service ${external.key}` : by)),
   )
-  const notes = pool === undefined ? [] : [`it is in pool ${pool}: a Service gets it only on request`]
+  const rule = isAssigned
+    ? 'a Service may get it, because the pool has only addresses of nodes'
+    : 'a Service gets it only on request'
+  const notes = pool === undefined ? [] : [`it is in pool ${pool}: ${rule}`]
   if (users.some(({ external }) => external === undefined))
     return { state: 'cluster', summary: `is used by the cluster itself: ${names}`, notes }
   const fix = pool === undefined ? undefined : TO_ANNOUNCE

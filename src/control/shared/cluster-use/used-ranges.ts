@@ -70,7 +70,7 @@ export function hostRanges(states: readonly ConfigurationStateResource[] = []): 
     const { gateways, addresses } = hostAddressesOf(state)
     return [
       ...gateways.map(address => single(address, 'the gateway of a node')),
-      ...addresses.map(address => single(address, `an interface of node ${nodeOfState(state)}`)),
+      ...addresses.map(address => nodeRange(address, `an interface of node ${nodeOfState(state)}`)),
     ]
   })
 }
@@ -113,8 +113,12 @@ export function onlyAddresses({ metadata: { name, uid, resourceVersion }, spec, 
 
 function ofNode(node: NodeResource): UsedRange[] {
   const { name, addresses } = parseNode(node)
-  const own = addresses.map(address => single(address, `node ${name}`))
+  const own = addresses.map(address => nodeRange(address, `node ${name}`))
   return [...own, ...networksOf(node.spec?.podCIDRs, `pods of node ${name}`)]
+}
+
+function nodeRange(address: Address, by: string): UsedRange {
+  return { ...single(address, by), isOfNode: true }
 }
 
 function single({ family, value }: Address, by: string): UsedRange {

@@ -35,6 +35,7 @@ const ADVERTISE: Advice = [
 ]
 
 const ADVICE: Readonly<Record<string, Advice>> = {
+  addressOfNode: EXPLAIN,
   aggregateLeavesPool: EXPLAIN,
   aggregateWithLocalPolicy: ['advertisement', 'add a BGPAdvertisement without aggregation'],
   announceFailed: INTERFACES,

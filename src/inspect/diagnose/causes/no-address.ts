@@ -94,10 +94,11 @@ const SUBJECTS: Partial<Record<ReasonCode, string>> = {
   familyMissing: 'it ',
   namespaceNotAdmitted: 'it ',
   poolFull: 'it is ',
+  portOfNode: 'it ',
 }
 
 function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
-  const { code, message } = reason
+  const { code, message, statement = message } = reason
   if (code === 'autoAssignOff') return 'its spec.autoAssign is false'
   const spec = specOfPool(reason, subject)
   if (code === 'familyMissing' && hasOnlyBuggyIPs(spec))
@@ -105,7 +106,7 @@ function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
   const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
   const own = namespacesOf(subject)
   if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
-    return `${SUBJECTS[code] ?? ''}${message}`
+    return `${SUBJECTS[code] ?? ''}${statement}`
   const difference = wantedAndFound(namespaceSelectors, own, 'namespace')
   return `its serviceAllocation.namespaceSelectors ${difference}`
 }
