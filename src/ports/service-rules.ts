@@ -41,11 +41,15 @@ export interface PingRules {
   readonly addresses: readonly { readonly address: Address; readonly sources: readonly Prefix[] }[]
   readonly frontends: readonly Frontend[]
   readonly aggregates: readonly Prefix[]
+  /** Addresses that a host has or may have. No packet to them is refused or dropped. */
+  readonly hosts: readonly Address[]
 }
 
 export interface PingKernel {
   /** Also repairs. */
   install(rules: PingRules): void
+  /** Whether the node sends packets for the address to a link, and not to a router. False if there is no route. */
+  hasDirectRoute(address: Address): boolean
   /** Deletes the conntrack entries of pings that began before their address had rules, and would stay unanswered. */
   releasePings(addresses: readonly Address[]): Promise<void>
   remove(): void

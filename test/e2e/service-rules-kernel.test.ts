@@ -65,11 +65,11 @@ describe("the node agent's rules for Services", {
     putService()
   })
 
-  function putService(spec: object = {}): void {
+  function putService(spec: object = {}, addresses: typeof LIVING = SERVICE): void {
     kube.put(services, {
       metadata: { name: 'web', namespace: 'default' },
       spec: { type: 'LoadBalancer', ports: [{ port: 80 }], ...spec },
-      status: { loadBalancer: { ingress: Object.values(SERVICE).map(ip => ({ ip })) } },
+      status: { loadBalancer: { ingress: Object.values(addresses).map(ip => ({ ip })) } },
     })
   }
 
@@ -218,7 +218,14 @@ describe("the node agent's rules for Services", {
     async function start(): Promise<void> {
       const options = optionsOf('ping')
       const [pools, advertisements] = [kube.informer(ipAddressPools), kube.informer(bgpAdvertisements)]
-      new Ping({ ...options, kernel: new LinuxPing(), interfaces: interfaceList(32), pools, advertisements }).start()
+      new Ping({
+        ...options,
+        kernel: new LinuxPing(),
+        interfaces: interfaceList(32),
+        allNodes: options.nodes,
+        pools,
+        advertisements,
+      }).start()
       await clock.advanceAsync(100, 50)
       assert.deepEqual(options.problems.current, [])
       nftReadsTheRules()
@@ -245,6 +252,41 @@ describe("the node agent's rules for Services", {
       putService({ loadBalancerSourceRanges: ['10.0.1.0/31', 'fd00:7::/64'] })
       await clock.advanceAsync(100, 50)
       assert.deepEqual([await pings(), await fetchBoth(SERVICE, 81)], [[false, false], 'lost'])
+    })
+
+    for (const [where, addresses, route] of [
+      ['in a subnet of the node', { ipv4: '10.0.2.77', ipv6: 'fd00:2::77' }, ''],
+      ['to which the node has a direct route', { ipv4: '10.0.7.7', ipv6: 'fd00:7::7' }, 'dev pod0'],
+    ] as const)
+      test(`the ports of a host ${where} are not refused, also if it gets the address later`, async t => {
+        const configure = (verb: string) => {
+          for (const ip of Object.values(addresses)) node.sh(`ip -n ${node.pod.netns} addr ${verb} ${ip} dev eth0`)
+        }
+        if (route) for (const ip of Object.values(addresses)) node.sh(`ip route add ${ip} ${route}`)
+        putService({}, addresses)
+        await start()
+        configure('add')
+        t.after(() => configure('del'))
+        assert.equal(await fetchBoth(addresses, 8080), 'answered')
+        putService({ loadBalancerSourceRanges: ['10.0.1.0/31', 'fd00:8::/64'] }, addresses)
+        await clock.advanceAsync(100, 50)
+        assert.equal(await fetchBoth(addresses, 8080), 'answered')
+      })
+
+    test("the ports of another node's address are not refused behind a router", async () => {
+      await start()
+      assert.equal(await fetchBoth(SERVICE, 81), 'refused')
+      const addresses = Object.values(SERVICE).map(address => ({ type: 'ExternalIP', address }))
+      kube.put(nodes, { metadata: { name: 'n2' }, status: { addresses } })
+      await clock.advanceAsync(100, 50)
+      assert.equal(await fetchBoth(SERVICE, 81), 'lost')
+    })
+
+    test('an IPv4 address is refused if its route has an IPv6 next hop', async t => {
+      node.sh(`ip route add ${SERVICE.ipv4} via inet6 fd00::2 dev eth0`)
+      t.after(() => node.sh(`ip route delete ${SERVICE.ipv4}`))
+      await start()
+      assert.equal(await fetchBoth(SERVICE, 81), 'refused')
     })
 
     test('an unassigned address is refused only inside an aggregate', async () => {

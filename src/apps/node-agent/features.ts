@@ -6,12 +6,13 @@ import { LinuxPing } from '../../adapters/linux/ping/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
 import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
-import { bgpAdvertisements, bgpPeers, endpointSlices, HEADLESS_LABEL, ipAddressPools } from '../../api/index.ts'
+import { bgpAdvertisements, bgpPeers, endpointSlices, HEADLESS_LABEL, ipAddressPools, nodes } from '../../api/index.ts'
 import { AvoidDeadNodes } from '../../control/node-agent/avoid-dead-nodes/index.ts'
 import type { FeatureName, FeatureOptions } from '../../control/node-agent/index.ts'
 import { KeepConnections, withoutRules } from '../../control/node-agent/keep-connections/index.ts'
 import { Ping } from '../../control/node-agent/ping/index.ts'
 import { ReturnPathController } from '../../control/node-agent/return-path/index.ts'
+import { onlyAddresses } from '../../control/shared/cluster-use/index.ts'
 import { NOTICE } from '../../control/shared/node-verdict/index.ts'
 import { findClashes, parseReservation, type Reservation } from '../../core/return-path/index.ts'
 import { CONNECTIONS_PATH } from '../../ports/index.ts'
@@ -119,7 +120,10 @@ function ping({ flags, informers, namespace }: AgentPlatform): AgentFeature {
     async compose(options) {
       const pools = informers.of(ipAddressPools, { namespace })
       const advertisements = informers.of(bgpAdvertisements, { namespace })
-      return { tasks: [new Ping({ ...options, interfaces: interfaceList(32), pools, advertisements, kernel })] }
+      const allNodes = informers.of(nodes, { project: onlyAddresses })
+      return {
+        tasks: [new Ping({ ...options, interfaces: interfaceList(32), allNodes, pools, advertisements, kernel })],
+      }
     },
   }
 }

@@ -32,6 +32,8 @@ const RTA_IIF = 3
 const RTA_OIF = 4
 const RTA_GATEWAY = 5
 const RTA_PREFSRC = 7
+/** A next hop of the other family (RFC 8950). */
+const RTA_VIA = 18
 const NDA_DST = 1
 const NDA_LLADDR = 2
 
@@ -82,6 +84,12 @@ export class RouteQuery {
   gateway(to: Address): Address | undefined {
     const gateway = this.#routeAttributes(to, undefined, undefined).get(RTA_GATEWAY)
     return gateway && addressFromBytes(gateway)
+  }
+
+  /** Whether packets go to the address itself, without a router. @throws SystemError if there is no route */
+  isDirect(to: Address): boolean {
+    const attributes = this.#routeAttributes(to, undefined, undefined)
+    return !attributes.has(RTA_GATEWAY) && !attributes.has(RTA_VIA)
   }
 
   /**

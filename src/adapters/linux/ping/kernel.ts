@@ -1,6 +1,7 @@
 import type { Address } from '../../../core/ip/index.ts'
 import type { PingKernel, PingRules } from '../../../ports/index.ts'
 import { deleteConnections } from '../netlink/conntrack.ts'
+import { queryKernel } from '../netlink/route-query.ts'
 import { PROTOCOLS } from '../nftables/packets.ts'
 import { tablesNamed } from '../nftables/synced-table.ts'
 import { rulesetOf } from './ruleset.ts'
@@ -11,6 +12,10 @@ export class LinuxPing implements PingKernel {
 
   install(rules: PingRules): void {
     for (const table of this.#tables) table.write(rulesetOf(table.family, rules))
+  }
+
+  hasDirectRoute(address: Address): boolean {
+    return queryKernel(query => query.isDirect(address)) ?? false
   }
 
   releasePings(addresses: readonly Address[]): Promise<void> {

@@ -1,5 +1,5 @@
 /** The rules that answer ping for the addresses of Services, and refuse what would be routed back to the router. */
-import { addressBytes, type Family, type Prefix } from '../../../core/ip/index.ts'
+import { type Address, addressBytes, type Family, type Prefix } from '../../../core/ip/index.ts'
 import { groupBy } from '../../../core/sets.ts'
 import type { PingRules } from '../../../ports/index.ts'
 import { uint32 } from '../netlink/request.ts'
@@ -27,11 +27,12 @@ export function rulesetOf(family: Family, rules: PingRules): Ruleset {
   const aggregates = aggregateSets(family, rules.aggregates)
   const sets: FilledSet[] = [
     { name: 'uplinks', key: TYPES.interface, elements: rules.uplinks.map(index => ({ key: uint32(index) })) },
-    {
-      name: 'addresses',
-      key: TYPES[family],
-      elements: addresses.map(({ address }) => ({ key: addressBytes(address) })),
-    },
+    addressSet(
+      'addresses',
+      family,
+      addresses.map(({ address }) => address),
+    ),
+    addressSet('hosts', family, rules.hosts),
     { name: 'ports', key: frontend.type, elements: frontends.map(one => ({ key: nft.destinationBytes(one) })) },
     ...sources,
     ...aggregates,
@@ -49,6 +50,7 @@ export function rulesetOf(family: Family, rules: PingRules): Ruleset {
   const untranslated = [
     [state('established', 'related'), accept],
     [translated, accept],
+    [destinationIn(family, 'hosts'), accept],
     [fromOutside, toService, goto('assigned')],
     ...aggregates.map(({ match }) => [fromOutside, match, goto('unassigned')]),
   ]
@@ -76,6 +78,11 @@ export function rulesetOf(family: Family, rules: PingRules): Ruleset {
 }
 
 const networkBytes = ({ family, network }: Prefix): Uint8Array => addressBytes({ family, value: network })
+
+function addressSet(name: string, family: Family, addresses: readonly Address[]): FilledSet {
+  const own = addresses.filter(address => address.family === family)
+  return { name, key: TYPES[family], elements: own.map(address => ({ key: addressBytes(address) })) }
+}
 
 function sourceSets(family: Family, addresses: PingRules['addresses']): PrefixSet[] {
   const pairs = addresses.flatMap(({ address, sources }) => sources.map(source => ({ address, source })))

@@ -2,10 +2,11 @@
  * Keeps the rules that answer ping in step with the Services. Every node has them for all addresses, and only the one
  * that attracts an address gets its packets.
  */
-import type { BGPAdvertisementResource, IPAddressPoolResource } from '../../../api/index.ts'
+import type { BGPAdvertisementResource, IPAddressPoolResource, NodeResource } from '../../../api/index.ts'
 import type { Address } from '../../../core/ip/index.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import type { Informer, NetworkInterface, PingKernel, Task } from '../../../ports/index.ts'
+import { changesAddresses } from '../../shared/cluster-use/index.ts'
 import type { FeatureOptions } from '../feature.ts'
 import { RuleWriter } from '../rule-writer.ts'
 import { planPing } from './rules.ts'
@@ -13,6 +14,8 @@ import { planPing } from './rules.ts'
 export interface PingOptions extends FeatureOptions {
   readonly kernel: PingKernel
   readonly interfaces: () => readonly NetworkInterface[]
+  /** Only their addresses are read. */
+  readonly allNodes: Informer<NodeResource>
   readonly pools: Informer<IPAddressPoolResource>
   readonly advertisements: Informer<BGPAdvertisementResource>
 }
@@ -31,15 +34,21 @@ export class Ping implements Task {
   #subscriptions: (() => void)[] = []
 
   constructor(options: PingOptions) {
-    const { services, nodes, pools, advertisements, clock } = options
+    const { services, nodes, allNodes, pools, advertisements, clock } = options
     this.#options = options
-    this.#sources = [services, nodes, pools, advertisements]
+    this.#sources = [services, nodes, allNodes, pools, advertisements]
     this.#writer = new RuleWriter(clock, () => this.#write())
   }
 
   start(): void {
     const changed = () => this.#writer.writeSoon()
-    this.#subscriptions = this.#sources.map(source => source.subscribe(changed))
+    const { services, nodes, allNodes, pools, advertisements } = this.#options
+    this.#subscriptions = [
+      ...[services, nodes, pools, advertisements].map(source => source.subscribe(changed)),
+      allNodes.subscribe(change => {
+        if (changesAddresses(change)) changed()
+      }),
+    ]
     void Promise.all(this.#sources.map(source => source.whenSynced())).then(changed)
   }
 
@@ -53,7 +62,8 @@ export class Ping implements Task {
   }
 
   #write(): void {
-    const { kernel, services, nodes, node, pools, advertisements, interfaces, lbClass, problems } = this.#options
+    const { kernel, services, nodes, node, allNodes, pools, advertisements, interfaces, lbClass, problems } =
+      this.#options
     // The rules of the previous process keep working until the caches are complete.
     if (!this.#sources.every(({ synced }) => synced)) return
     this.#hasWritten = true
@@ -63,7 +73,9 @@ export class Ping implements Task {
         pools: pools.list(),
         advertisements: advertisements.list(),
         node: nodes.get({ name: node }),
+        allNodes: allNodes.list(),
         interfaces: interfaces(),
+        hasDirectRoute: address => kernel.hasDirectRoute(address),
         lbClass,
       })
       kernel.install(rules)

@@ -3,6 +3,7 @@ import {
   type BGPAdvertisementResource,
   type IPAddressPoolResource,
   type NodeResource,
+  parseNode,
   type ServiceResource,
   selectedPools,
 } from '../../../api/index.ts'
@@ -31,7 +32,9 @@ export interface PingInput {
   readonly pools: readonly IPAddressPoolResource[]
   readonly advertisements: readonly BGPAdvertisementResource[]
   readonly node: NodeResource | undefined
+  readonly allNodes: readonly NodeResource[]
   readonly interfaces: readonly NetworkInterface[]
+  readonly hasDirectRoute: (address: Address) => boolean
   readonly lbClass: string
 }
 
@@ -44,17 +47,27 @@ export function planPing(input: PingInput): PingRules {
   const addresses = services.flatMap(service =>
     addressesOf(service, lbClass).map(address => ({ address, sources: sourcesOf(service, address.family) })),
   )
+  const assigned = addresses.map(({ address }) => address)
   const internal = node?.status?.addresses?.filter(({ type }) => type === 'InternalIP') ?? []
   return {
     uplinks: uplinks.map(({ index }) => index),
     nodeAddresses: internal.flatMap(({ address }) => parseAddress(address) ?? []),
     addresses,
     frontends: services.flatMap(service => frontendsOf(service, lbClass)),
-    aggregates: aggregatesOf(
-      addresses.map(({ address }) => address),
-      input,
-    ),
+    aggregates: aggregatesOf(assigned, input),
+    hosts: possibleHosts(assigned, input),
   }
+}
+
+/**
+ * A host on a link of this node can take an address at any moment, as keepalived does, and no report would come in
+ * time. So the kernel forwards such packets: its ARP request finds the host, or else it reports "host unreachable".
+ * Only packets that would go back to a router are refused, and never those to the address of a node.
+ */
+function possibleHosts(addresses: readonly Address[], { allNodes, interfaces, hasDirectRoute }: PingInput): Address[] {
+  // The subnets also cover links in a VRF, which have routes of their own.
+  const isOnLink = (address: Address) => interfaces.some(link => isInSubnet(address, link)) || hasDirectRoute(address)
+  return [...addresses.filter(isOnLink), ...allNodes.flatMap(node => parseNode(node).addresses)]
 }
 
 function sourcesOf({ spec }: ServiceResource, family: Family): Prefix[] {

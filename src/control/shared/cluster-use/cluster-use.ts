@@ -46,7 +46,7 @@ export class ClusterUse implements Task {
   start(): void {
     const { nodes, services, lbClass } = this.#options
     this.#ends = [
-      nodes.subscribe(change => this.#refreshSoonIf(matters(change))),
+      nodes.subscribe(change => this.#refreshSoonIf(changesAddresses(change))),
       services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change, lbClass))),
     ]
   }
@@ -117,7 +117,7 @@ export class ClusterUse implements Task {
 }
 
 /** Ignores heartbeats, which are most of a Node's updates. */
-function matters(change: Change<NodeResource>): boolean {
+export function changesAddresses(change: Change<NodeResource>): boolean {
   return change.kind !== 'updated' || addressText(change.before) !== addressText(change.object)
 }
 
