@@ -133,6 +133,8 @@ export interface LinkPublisher {
 export interface HealthPublisher {
   /** Publishes this node's report, together with its interfaces and subnets. */
   report(report: NodeReport): void
+  /** The addresses of pools that this node has on its interfaces. They become part of its report. */
+  publishAddresses?(addresses: readonly string[]): void
 }
 
 /** Tells speakers from other hosts on a link. */

@@ -51,6 +51,7 @@ const speakerView = fields({
         ignoresLinkPrefix: z.optional(z.literal(true)),
         ignoresStatusRecords: z.optional(z.literal(true)),
         subnets: z.optional(z.union([texts, z.literal('unknown')])),
+        addresses: z.optional(z.union([texts, z.literal('unknown')])),
       }),
     ),
   ),

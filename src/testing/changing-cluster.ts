@@ -60,7 +60,9 @@ export class ChangingCluster {
     const labels: Record<string, string> = { rack: this.#has('other rack') ? 'b' : 'a' }
     if (this.#has('drained')) labels[DRAIN_LABEL] = ''
     if (this.#has('excluded')) labels[EXCLUDE_LABEL] = ''
-    this.#bench.kube.put(nodes, node(name, { labels }, this.#has('no network') ? 'True' : 'False'))
+    const resource = node(name, { labels }, this.#has('no network') ? 'True' : 'False')
+    const addresses = this.#ownAddresses('address in the status').map(address => ({ type: 'InternalIP', address }))
+    this.#bench.kube.put(nodes, { ...resource, status: { ...resource.status, addresses } })
     if (this.#has('Node deleted')) this.#bench.kube.remove(nodes, { name })
   }
 
@@ -75,10 +77,15 @@ export class ChangingCluster {
       downPeers: this.#has('peer down') ? [PEER.name] : [],
       drainCordoned: false,
       subnets: this.#has('earlier release') ? undefined : subnets,
+      addresses: this.#has('release 0.3.0') ? undefined : this.#ownAddresses('floating address'),
     }
     membership.report(name !== 'node-a' && this.#has('upstream') ? undefined : report, name)
     const usable = ['eth0', 'eth9'].filter(() => !this.#has('interface down'))
     membership.setInterfaces(name, this.#has('no list of interfaces') ? undefined : usable)
+  }
+
+  #ownAddresses(trouble: string): string[] {
+    return this.#has(trouble) ? [addressOf(this.#pick(SERVICES))] : []
   }
 
   #joinOrLeave(name: string): void {
@@ -92,7 +99,7 @@ export class ChangingCluster {
 
   #changeService(index: number): void {
     const host = this.#has('shared address') ? this.#pick([0, 1, 2]) : index
-    const resource = service(`s${index}`, [`10.0.${host % POOLS.length}.${host}`], {
+    const resource = service(`s${index}`, [addressOf(host)], {
       externalTrafficPolicy: this.#pick(['Local', 'Cluster']),
       healthCheckNodePort: FIRST_PORT + index,
     })
@@ -155,6 +162,10 @@ export class ChangingCluster {
   #pick<T>(values: readonly T[]): T {
     return values[Math.floor(this.#random.next() * values.length)]!
   }
+}
+
+function addressOf(host: number): string {
+  return `10.0.${host % POOLS.length}.${host}`
 }
 
 function toggled(names: ReadonlySet<string>, name: string): Set<string> {

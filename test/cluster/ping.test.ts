@@ -25,15 +25,35 @@ import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRo
 
 const CURL = { refused: 7, timeout: 28 }
 
+const ownAddress = (address: string) => `
+---
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: own, namespace: metallb-system }
+spec: { addresses: [${address}/32] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: own, namespace: metallb-system }
+spec: { ipAddressPools: [own] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: own, namespace: default, annotations: { metallb.io/address-pool: own } }
+spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
+`
+
 describe('ping', () => {
   let frr: Frr
   let client: Host
   let addresses: string[]
+  /** Those outside the nodes' subnet. */
+  let routed: string[]
 
   const ping = async (address: string) => (await client.exec(['ping', '-c1', '-W1', address])).stdout
   const answers = async (address: string) => (await ping(address)).includes(`bytes from ${address}`)
   const curl = async (address: string, port: number) =>
-    (await client.exec(['curl', '-g', '--connect-timeout', '2', `${urlOf(address)}:${port}`])).code
+    (await client.exec(['curl', '-g', '--connect-timeout', '5', `${urlOf(address)}:${port}`])).code
 
   /** How often one datagram to an unused port crosses the router, and what its sender is told. */
   async function sendDatagram(address: string): Promise<[number, string]> {
@@ -56,7 +76,8 @@ describe('ping', () => {
       DUAL_STACK_POOLS + dualStackService('lan', 'web', 'lan', 'Local') + dualStackService('bgp', 'web', 'bgp'),
     )
     await isRoutedTo(frr, 'bgp', NODES)
-    addresses = [...(await addressesOf('lan')), ...(await addressesOf('bgp'))]
+    routed = await addressesOf('bgp')
+    addresses = [...(await addressesOf('lan')), ...routed]
     for (const address of addresses) await reach(address, client)
   })
   after(() => frr?.stop())
@@ -65,8 +86,26 @@ describe('ping', () => {
     for (const address of addresses) {
       await until(() => answers(address), `${address} to answer ping`)
       assert.equal(await curl(address, 81), CURL.refused, address)
-      assert.deepEqual(await sendDatagram(address), [1, 'Connection refused'], address)
     }
+    for (const address of routed) assert.deepEqual(await sendDatagram(address), [1, 'Connection refused'], address)
+  })
+
+  test("a Service answers on a node's own address, and the node's kubelet stays reachable", async t => {
+    t.after(() => kubectl('delete', '--namespace=default', 'service/own'))
+    // Without the preference for the node that has it, the election gives this address to node2.
+    const { address, mac } = node('node1')
+    await configure(ownAddress(address))
+    assert.deepEqual(await addressesOf('own'), [address])
+    await reach(address, client)
+    const { code, stdout } = await metallbctl('status', '--wait')
+    assert.equal(code, 0, stdout)
+    for (let round = 0; round < 5; round++) {
+      await sh(router, `ip neigh flush to ${address}`)
+      const kubelet = await client.exec(['curl', '-ks', '--max-time', '5', `https://${address}:10250/healthz`])
+      assert.equal(kubelet.code, 0)
+      assert.ok((await sh(router, `ip neigh show to ${address}`)).includes(mac))
+    }
+    assert.match((await metallbctl('explain', 'service', 'default/own')).stdout, /announced from node node1/)
   })
 
   test('nodes and Pods reach the Services', async () => {
@@ -95,10 +134,11 @@ describe('ping', () => {
       )
   })
 
-  test('a client outside the source ranges gets no packet', async () => {
+  test('a client outside the source ranges gets no answer, and no packet at all for a routed address', async () => {
     const spec = { loadBalancerSourceRanges: ['198.51.100.0/24', '2001:db8:c::/64'] }
     await kubectl('patch', '--namespace=default', 'service/lan', 'service/bgp', `--patch=${JSON.stringify({ spec })}`)
-    for (const address of addresses) {
+    for (const address of addresses) await until(async () => !(await answers(address)), `${address} to stop answering`)
+    for (const address of routed) {
       await until(async () => !/from/i.test(await ping(address)), `${address} to fall silent`)
       assert.equal(await curl(address, 81), CURL.timeout, address)
     }

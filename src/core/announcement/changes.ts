@@ -13,6 +13,7 @@ import type { ClusterState } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
 import { ignoresStatusRecords, limitationOf } from './layer2-candidates.ts'
+import { nodeAddressesIn } from './node-addresses.ts'
 import { type NodeReport, passesCheck } from './node-report.ts'
 import { subnetsIn } from './node-subnets.ts'
 
@@ -67,6 +68,8 @@ const clusterWideText = memoized((state: ClusterState): string =>
     ignoresSubnets: subnetsIn(state).limitation !== undefined,
     ignoresRecordedOwners: subnetsIn(state).hasOlderSpeakers,
     ignoresStatusRecords: ignoresStatusRecords(state),
+    nodeAddresses:
+      nodeAddressesIn(state).limitation === undefined ? [...nodeAddressesIn(state).nodesByAddress].sort() : [],
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     minorities: state.minorities,
     peers: peersText(state.config),

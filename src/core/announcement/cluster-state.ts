@@ -26,6 +26,8 @@ export interface ClusterState {
    * speaker was queried: all are then taken to be of this release, and all nodes to forward.
    */
   readonly reports?: ReadonlyMap<string, NodeReport>
+  /** The addresses on interfaces of nodes, from their ConfigurationStates. They count only without `reports`. */
+  readonly hostAddresses?: readonly { readonly node: string; readonly address: Address }[]
   /** Nodes that see too few speakers to announce by layer 2; absent without `--require-majority`. */
   readonly minorities?: ReadonlyMap<string, Minority>
   /** Members in hold-down: candidates only if there is no other. */

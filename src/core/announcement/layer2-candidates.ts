@@ -1,8 +1,10 @@
 /** The candidates of one election, which all Services that share an address have in common. */
+import type { Address } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { copyOf, recordOf } from '../service-records.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
+import { type NodeAddresses, nodeAddressesIn } from './node-addresses.ts'
 import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
 import { type Choice, choose, noCandidateForwards, type Preferences, preferencesIn, type Rule } from './preferences.ts'
 import { candidatesOfAny, commonNodeRules, needsCommonNode, servesRule } from './sharing.ts'
@@ -11,6 +13,7 @@ import { candidatesOfAny, commonNodeRules, needsCommonNode, servesRule } from '.
 export class Layer2Candidates {
   readonly #preferences: Preferences
   readonly #subnets: NodeSubnets
+  readonly #nodeAddresses: NodeAddresses
   /** Why only the rules of builds before 0.1.0 apply; undefined if all apply. */
   readonly #limitation: string | undefined
   readonly #ignoresStatusRecords: boolean
@@ -20,6 +23,7 @@ export class Layer2Candidates {
   constructor(state: ClusterState) {
     this.#preferences = preferencesIn(state)
     this.#subnets = subnetsIn(state)
+    this.#nodeAddresses = nodeAddressesIn(state)
     this.#limitation = limitationOf(state)
     this.#ignoresStatusRecords = ignoresStatusRecords(state)
     this.#allKnowLocalSharing =
@@ -44,9 +48,12 @@ export class Layer2Candidates {
     if (this.#limitation !== undefined) return isOldestFirst ? group.map(servesRule).concat(lastResort) : lastResort
     const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
     const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
+    // The node keeps its address even if it is drained or unhealthy: no other owner would stop its kernel's answers.
+    const hasAddress =
+      this.#nodeAddresses.limitation === undefined ? this.#nodeAddresses.rulesFor(addressesOf(group)) : []
     const first = isOldestFirst
-      ? [...commonNodeRules(group, [...onNetwork, ...forwarding], this.#preferences), ...drain]
-      : [...onNetwork, ...this.#healthAndDrain(group)]
+      ? [...commonNodeRules(group, [...onNetwork, ...hasAddress, ...forwarding], this.#preferences), ...drain]
+      : [...onNetwork, ...hasAddress, ...this.#healthAndDrain(group)]
     return [...first, ...lastResort, ...preferred]
   }
 
@@ -73,6 +80,11 @@ export class Layer2Candidates {
     ]
   }
 
+  /** Empty unless a node has one of the addresses. */
+  nodeAddressReasons(owner: string, group: readonly Eligibility[]): Reason[] {
+    return this.#nodeAddresses.reasonsFor(owner, addressesOf(group), this.#limitation)
+  }
+
   warningsFor(owner: string, group: readonly Eligibility[]): Reason[] {
     const fails = this.#limitation === undefined && this.#preferences.forwarding.some(rule => rule(owner))
     const offNetwork = this.#subnets.warningsFor(owner, group.flatMap(subnetBoundAddresses))
@@ -94,6 +106,10 @@ export class Layer2Candidates {
       ...preferences.drain,
     ]
   }
+}
+
+function addressesOf(group: readonly Eligibility[]): Address[] {
+  return group.flatMap(({ addresses }) => addresses)
 }
 
 /**

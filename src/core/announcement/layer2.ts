@@ -110,7 +110,12 @@ export class Layer2Planner {
       reasons: () => {
         if (minority !== undefined) return [inMinority(node, minority)]
         const resultOf = () => this.#resultOf(election)
-        if (announces) return [owns(resultOf()), ...this.#candidates.objectionsTo(node, election.announceable)]
+        if (announces)
+          return [
+            owns(resultOf()),
+            ...this.#candidates.objectionsTo(node, election.announceable),
+            ...this.#candidates.nodeAddressReasons(node, election.announceable),
+          ]
         return reasonsAgainst(
           eligibility,
           resultOf,
@@ -143,17 +148,18 @@ export class Layer2Planner {
     return this.#resultOf(election).order
   }
 
-  /** Undefined if no node announces the Service. */
+  /** Undefined if no node announces the Service. It has `reasons` if a node has one of the addresses. */
   ownerOf(
     admitted: Admitted,
     winners: Winners,
-  ): { node: string; interfaces: Layer2Decision['interfaces'] } | undefined {
+  ): { node: string; interfaces: Layer2Decision['interfaces']; reasons: Reason[] } | undefined {
     const eligibility = this.#eligibilityOf(admitted)
     const election = this.#election(eligibility)
     this.#moveOnTo(election)
     const node = this.#state.options.balanced ? this.#placedOwner(election) : winners.of(election)
     if (node === undefined || !eligibility.candidates.has(node)) return undefined
-    return { node, interfaces: selectedInterfaces(eligibility.ads, node) }
+    const reasons = this.#candidates.nodeAddressReasons(node, election.announceable)
+    return { node, interfaces: selectedInterfaces(eligibility.ads, node), reasons }
   }
 
   /** Sum of the preferences of all matching advertisements for a node. */

@@ -36,6 +36,11 @@ export interface NodeReport {
    * speaker is of a release that elects without them.
    */
   readonly subnets?: readonly string[] | 'unknown'
+  /**
+   * The addresses of pools that are on its LAN interfaces; `unknown` if there are too many to list. Absent if its speaker
+   * is of a release that does not prefer the node that has an address.
+   */
+  readonly addresses?: readonly string[] | 'unknown'
 }
 
 export function sameReport(a: NodeReport | undefined, b: NodeReport | undefined): boolean {

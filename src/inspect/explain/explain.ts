@@ -20,6 +20,7 @@ import type { ServiceView } from '../../speaker-api/index.ts'
 import {
   type Answers,
   type Cluster,
+  interfaceAddresses,
   lbClassOf,
   NOT_QUERIED,
   nodeAssumptions,
@@ -157,6 +158,7 @@ export function clusterStateOf(
     config,
     nodes: new Map((cluster.snapshot.nodes ?? []).map(parseNode).map(node => [node.name, node])),
     members: members.nodes,
+    hostAddresses: interfaceAddresses(cluster),
     endpointsOf: key => endpoints.get(key) ?? [],
     holdersOf: holdersIn(services),
     services: () => services,

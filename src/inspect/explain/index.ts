@@ -10,7 +10,7 @@ export {
   explainService,
   type StaleProcess,
 } from './explain.ts'
-export { type Members, membersOf } from './members.ts'
+export { type Members, membersOf, whyDown } from './members.ts'
 export { nodeAgentsOf } from './node-agents.ts'
 export { whyIdle } from './processes.ts'
 export {

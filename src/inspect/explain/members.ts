@@ -33,7 +33,7 @@ export function membersOf({ pods, snapshot: { nodes = [] } }: Cluster): Members 
   return { nodes: speakers.length === 0 && absent.size === 0 ? undefined : present, absent }
 }
 
-function whyDown({ metadata: { name }, status }: NodeResource): Reason | undefined {
+export function whyDown({ metadata: { name }, status }: NodeResource): Reason | undefined {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready === undefined || ready.status === 'True') return undefined
   const message = `is not ready${ready.message ? `: ${ready.message}` : ''}`

@@ -54,40 +54,41 @@ export function byNode(announcements: readonly PlannedAnnouncement[]): PlannedAn
     .sort((a, b) => Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b)))
 }
 
-export function planLayer2(
-  admitted: Admitted,
-  state: ClusterState,
-  planner: Layer2Planner,
-  winners: Winners,
-): PlannedAnnouncement[] {
-  const owner = planner.ownerOf(admitted, winners)
-  if (owner === undefined) return []
-  const drained = drainOf(owner.node, state) !== undefined
-  return admitted.addresses.map(address => ({
-    protocol: 'layer2',
-    nodes: [owner.node],
-    address: formatAddress(address),
-    interfaces: owner.interfaces === 'all' ? 'all' : [...owner.interfaces].sort(),
-    ...(drained && { drained }),
-  }))
-}
-
-interface PlannedBgp {
+/** For one protocol. */
+interface Planned {
   readonly announcements: readonly PlannedAnnouncement[]
   /** Those of all nodes, with repetitions. */
   readonly warnings: readonly Reason[]
 }
 
+export const NOTHING_PLANNED: Planned = { announcements: [], warnings: [] }
+
+export function planLayer2(admitted: Admitted, state: ClusterState, planner: Layer2Planner, winners: Winners): Planned {
+  const owner = planner.ownerOf(admitted, winners)
+  if (owner === undefined) return NOTHING_PLANNED
+  const drained = drainOf(owner.node, state) !== undefined
+  const announcements = admitted.addresses.map(
+    (address): PlannedAnnouncement => ({
+      protocol: 'layer2',
+      nodes: [owner.node],
+      address: formatAddress(address),
+      interfaces: owner.interfaces === 'all' ? 'all' : [...owner.interfaces].sort(),
+      ...(drained && { drained }),
+    }),
+  )
+  return { announcements, warnings: owner.reasons }
+}
+
 /** A node without a speaker or a peer announces nothing. */
-export function planBgp(admitted: Admitted, state: ClusterState): PlannedBgp {
-  if (!hasAdvertisement(admitted, state.config.bgp?.advertisements)) return { announcements: [], warnings: [] }
+export function planBgp(admitted: Admitted, state: ClusterState): Planned {
+  if (!hasAdvertisement(admitted, state.config.bgp?.advertisements)) return NOTHING_PLANNED
   const parts = nodeGroupsFor(admitted, state)
     .filter(([node]) => state.members?.has(node!) ?? true)
     .flatMap(nodes => planNodes(admitted, nodes, asSeenBy(nodes[0]!, state)))
   return { announcements: parts.flatMap(part => part.announcements), warnings: parts.flatMap(part => part.warnings) }
 }
 
-function planNodes(admitted: Admitted, nodes: NodeGroup, state: ClusterState): PlannedBgp[] {
+function planNodes(admitted: Admitted, nodes: NodeGroup, state: ClusterState): Planned[] {
   const shared = new SharedRoutes(nodes[0]!, state)
   shared.of(admitted) // the sharers of one address limit the nodes of the others too
   return admitted.addresses.map(address => {
@@ -101,7 +102,7 @@ function planRoutes(
   address: Address,
   nodes: NodeGroup,
   state: ClusterState,
-): PlannedBgp {
+): Planned {
   const drained = drainOf(nodes[0]!, state) !== undefined
   const announcements = routes.flatMap((route): PlannedAnnouncement | [] => {
     const peers = (state.config.bgp?.peers ?? []).filter(peer => reaches(route, peer)).map(({ name }) => name)

@@ -257,6 +257,25 @@ test('addresses of nodes, Pod networks and the Service network are assigned only
   )
 })
 
+for (const node of ['n1', 'n2'])
+  test(`a pool with only a floating address of ${node} assigns it, and that node announces it`, () => {
+    const metadata = {
+      labels: { 'metallb.io/component-type': 'speaker', 'metallb.io/node-name': node },
+      annotations: { 'metallb.io/host-addresses': '{"addresses":["192.0.2.5"]}' },
+    }
+    const report = object('metallb.io/v1beta1', 'ConfigurationState', `speaker-${node}`, {}, metadata)
+    const configuration = [pool(['192.0.2.5/32']), ours('L2Advertisement', 'all', {})]
+    const [web] = planned([
+      ...nodes,
+      report,
+      ...configuration,
+      service('web', '2026-01-01'),
+      slice('web', 'n1'),
+    ]).services
+    assert.deepEqual(web!.announcements[0]!.nodes, [node])
+    assert.equal(web!.reasons.at(-1)!.message, `192.0.2.5 is an address of node ${node}, whose kernel answers for it`)
+  })
+
 test('the load balancer class is read from the Pod of the controller', () => {
   const spec = { containers: [{ args: ['--lb-class=lan'] }] }
   const controller = object(

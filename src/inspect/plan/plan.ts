@@ -15,7 +15,7 @@ import {
   misplacedProblems,
   parsedConfig,
 } from '../source/index.ts'
-import { type PlannedAnnouncement, planBgp, planLayer2, whyNotAnnounced } from './announcements.ts'
+import { NOTHING_PLANNED, type PlannedAnnouncement, planBgp, planLayer2, whyNotAnnounced } from './announcements.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
 import { runAtOnce, type Steps } from './steps.ts'
@@ -92,9 +92,9 @@ function planService(
   const explained = isOurs ? explainAllocation(allocator, service).reasons : []
   const admission = admit(service, state.config)
   const isAdmitted = isOurs && 'pool' in admission
-  const layer2 = isAdmitted ? planLayer2(admission, state, planner, winners) : []
-  const bgp = isAdmitted ? planBgp(admission, state) : { announcements: [], warnings: [] }
-  const announcements = [...layer2, ...bgp.announcements]
+  const layer2 = isAdmitted ? planLayer2(admission, state, planner, winners) : NOTHING_PLANNED
+  const bgp = isAdmitted ? planBgp(admission, state) : NOTHING_PLANNED
+  const announcements = [...layer2.announcements, ...bgp.announcements]
   const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, state)
   const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
@@ -102,7 +102,7 @@ function planService(
     name,
     addresses,
     pool: allocator.allocationOf(key)?.pool ?? null,
-    reasons: distinct([...reasons, ...explained, ...bgp.warnings, ...silence]),
+    reasons: distinct([...reasons, ...explained, ...layer2.warnings, ...bgp.warnings, ...silence]),
     announcements,
     events: events.map(({ type, reason, message }) => ({ type, reason, message })),
   }

@@ -2,12 +2,16 @@
 import {
   type ConfigSnapshot,
   DHCP_INTERFACE_ANNOTATION,
+  hostAddressesOf,
   type LeaseResource,
   LISTS,
   type PodResource,
 } from '../../api/index.ts'
 import { hostRanges, usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
+import type { Address } from '../../core/ip/index.ts'
+import { labelValue } from '../../core/labels.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { type KindName, kindsFor, type Lists, type Reader, type Scope } from './kinds.ts'
@@ -102,6 +106,19 @@ export function objectsOf(cluster: Cluster, namespace: string): KubeObject[] {
   const lists: Lists = { ...cluster, ...cluster.snapshot }
   const read = kindsFor('bundle', { namespace }).flatMap(({ name }): readonly KubeObject[] => lists[name] ?? [])
   return [...read, ...(cluster.misplaced?.objects ?? [])]
+}
+
+/** The addresses on the LAN interfaces of nodes, as their speakers report. */
+export function interfaceAddresses({
+  configurationStates = [],
+  snapshot: { nodes = [] },
+}: Cluster): { node: string; address: Address }[] {
+  // A label has only the beginning of a long name.
+  const names = new Map(nodes.map(({ metadata: { name } }) => [labelValue(name), name]))
+  return configurationStates.filter(isSpeakerState).flatMap(state => {
+    const node = names.get(nodeOfState(state)) ?? nodeOfState(state)
+    return hostAddressesOf(state).addresses.map(address => ({ node, address }))
+  })
 }
 
 /** The addresses of nodes, their gateways, pods and cluster IPs. Services get them only on request. */

@@ -6,6 +6,7 @@ export {
   clusterIn,
   clusterOf,
   type Health,
+  interfaceAddresses,
   isConfiguration,
   listCluster,
   objectsOf,

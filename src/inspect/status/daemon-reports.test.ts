@@ -106,8 +106,12 @@ function reportOf(node: string, key: string, value: unknown): KubeObject {
 const conflict = (node: string, ip: string) =>
   reportOf(node, 'address-conflicts', [{ ip, mac: '02:00:00:00:00:01', interface: 'eth0' }])
 const gateway = (ip: string) => reportOf('n2', 'host-addresses', { gateways: [ip] })
-const FLOATING = reportOf('n2', 'host-addresses', { addresses: ['192.0.2.1'] })
-const NODE_WITH_IT = { ...node('n2'), status: { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] } }
+const onInterface = (node: string) => reportOf(node, 'host-addresses', { addresses: ['192.0.2.1'] })
+const nodeWithIt = (name: string, type = 'InternalIP') => ({
+  ...node(name),
+  status: { addresses: [{ type, address: '192.0.2.1' }] },
+})
+const TWO_ANSWER = ['fail addressConflict default/web']
 
 const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
   ['an address for which another host answers', [conflict('n1', '192.0.2.1')], ['fail addressConflict default/web']],
@@ -115,8 +119,12 @@ const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
   ['a conflict about a released address', [conflict('n1', '192.0.2.9')], []],
   ["a Service with the gateway's address", [gateway('192.0.2.1')], ['fail addressUsedByCluster default/web']],
   ['a gateway in the pool that no Service has', [gateway('192.0.2.9')], []],
-  ["a Service with a node's floating address", [FLOATING], ['warn addressUsedByCluster default/web']],
-  ["a Service with a node's own address", [FLOATING, NODE_WITH_IT], []],
+  ["a Service with its owner's floating address", [onInterface('n1')], ['warn addressUsedByCluster default/web']],
+  ["a Service with its owner's own address", [onInterface('n1'), nodeWithIt('n1')], []],
+  ["a Service with another node's floating address", [onInterface('n2')], TWO_ANSWER],
+  ["a Service with another node's own address", [onInterface('n2'), nodeWithIt('n2')], TWO_ANSWER],
+  ['a Service with the address of a node without a report', [nodeWithIt('n2')], TWO_ANSWER],
+  ["a Service with another node's address behind NAT", [nodeWithIt('n2', 'ExternalIP')], []],
 ]
 
 const agent = (phase = 'Running') => pod('return-path', 'return-path-n1', { phase }, { nodeName: 'n1' })

@@ -1,25 +1,29 @@
 /** Addresses of Services that belong to hosts too, as speakers report in their ConfigurationStates. */
-import { addressConflictsOf, hostAddressesOf, parseNode } from '../../api/index.ts'
+import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } from '../../api/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
+import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
-import type { Cluster } from '../source/index.ts'
+import { groupBy } from '../../core/sets.ts'
+import { whyDown } from '../explain/index.ts'
+import { type Cluster, interfaceAddresses } from '../source/index.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
 
-type Claim = Pick<Found, 'status' | 'code' | 'summary'>
+type Claim = Pick<Found, 'status' | 'code' | 'summary' | 'fix'>
 
 export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]): Found[] {
   const [hosts, conflicts] = [hostsIn(cluster), conflictsIn(cluster)]
+  const [kernels, interim] = [answeringKernels(cluster), withInterimOwner(cluster)]
   return services.flatMap(({ id, addresses, layer2 }) =>
     addresses.flatMap((ip): Found[] => {
       // A dead node cannot withdraw its report, so only that of an owner counts.
       const reported = conflicts.size === 0 ? [] : layer2.map(node => conflicts.get(`${labelValue(node)} ${ip}`))
-      const claims = [hosts.get(ip), ...reported].filter(claim => claim !== undefined)
+      const second = interim.has(id) ? undefined : secondNode(ip, layer2, kernels.get(ip))
+      const claims = [hosts.get(ip), ...reported, second].filter(claim => claim !== undefined)
       const claim = claims.find(({ status }) => status === 'fail') ?? claims[0]
       if (claim === undefined) return []
       const fix = `give the Service another address, and take ${ip} out of its pool`
-      return [{ ...claim, part: 'services', fix, services: [id] }]
+      return [{ part: 'services', fix, ...claim, services: [id] }]
     }),
   )
 }
@@ -44,6 +48,48 @@ function hostsIn({ configurationStates = [], snapshot: { nodes = [] } }: Cluster
   }
   for (const address of nodes.flatMap(node => parseNode(node).addresses)) hosts.delete(formatAddress(address))
   return hosts
+}
+
+/** Fails if the owner is not among the nodes whose kernel answers for the address. */
+function secondNode(
+  ip: string,
+  [owner]: readonly string[],
+  kernels: readonly { node: string }[] = [],
+): Claim | undefined {
+  const nodes = kernels.map(({ node }) => node)
+  if (owner === undefined || nodes.length === 0 || nodes.includes(owner)) return undefined
+  return {
+    status: 'fail',
+    code: 'addressConflict',
+    summary: `two nodes answer for ${ip}: ${nodes[0]} has it on an interface, and ${owner} announces it`,
+    fix: `let node ${nodes[0]} announce it (metallbctl explain service says why it does not), or use another address`,
+  }
+}
+
+/**
+ * By address: the running nodes that have it on an interface. Without a speaker's report, a Node's InternalIP counts.
+ * An ExternalIP does not, because it may be on a NAT gateway.
+ */
+function answeringKernels(cluster: Cluster) {
+  const reported = interfaceAddresses(cluster)
+  const reporting = new Set(reported.map(({ node }) => node))
+  const { nodes = [] } = cluster.snapshot
+  const internal = nodes
+    .filter(({ metadata }) => !reporting.has(metadata.name))
+    .flatMap(({ metadata, status }) =>
+      (status?.addresses ?? [])
+        .flatMap(({ type, address }) => (type === 'InternalIP' && parseAddress(address)) || [])
+        .map(address => ({ node: metadata.name, address })),
+    )
+  const down = new Set(nodes.filter(whyDown).map(({ metadata }) => metadata.name))
+  const running = [...reported, ...internal].filter(({ node }) => !down.has(node))
+  return groupBy(running, ({ address }) => formatAddress(address))
+}
+
+/** An interim owner answers with the MAC of the node whose speaker is absent. */
+function withInterimOwner({ l2Statuses }: Cluster): Set<string> {
+  const interim = l2Statuses.filter(({ metadata }) => metadata.labels?.[INTERIM_OWNER_LABEL] !== undefined)
+  return new Set(interim.map(({ status }) => `${status?.serviceNamespace}/${status?.serviceName}`))
 }
 
 /** By node and address. */

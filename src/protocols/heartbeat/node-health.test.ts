@@ -23,6 +23,8 @@ const CASES: [entries: string, report: Partial<NodeReport>][] = [
   [':31000 :assumed :cordon :prefix :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
   [':!tor :confirmed :portless :prefix :rec', { portless: true, downPeers: ['tor'] }],
   [':=0 :confirmed :prefix :rec', { subnets: [] }],
+  [':@0 :confirmed :prefix :rec', { addresses: [] }],
+  [':@0+1c0000210 :confirmed :prefix :rec', { addresses: ['192.0.2.16'] }],
   [':=? :confirmed :prefix :rec', { subnets: 'unknown' }],
   [':=0+1c00002+1c6 :=13364 :confirmed :prefix :rec', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
   [':=0*120010db800 :=1000000+215 :confirmed :prefix :rec', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],

@@ -8,7 +8,7 @@
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
 import { memoized } from '../../core/memoized.ts'
 import type { NodeHealth } from '../../ports/index.ts'
-import { decodeSubnets, encodeSubnets } from './subnets.ts'
+import { decodeAddresses, decodeSubnets, encodeAddresses, encodeSubnets } from './subnets.ts'
 
 const CORDON = ':cordon'
 const PORTLESS = ':portless'
@@ -49,7 +49,7 @@ function isOfReport(entry: string): boolean {
 }
 
 function encodeReport(report: NodeReport): string[] {
-  const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets)]
+  const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets), ...encodeAddresses(report.addresses)]
   if (!report.ignoresLinkPrefix) entries.push(LINK_PREFIX)
   if (!report.ignoresStatusRecords) entries.push(STATUS_RECORDS)
   if (report.drainCordoned) entries.push(CORDON)
@@ -64,6 +64,7 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
   if (forwarding === undefined) return undefined
   const downPeers = entries.flatMap(entry => (entry.startsWith(PEER_DOWN) ? entry.slice(PEER_DOWN.length) : []))
   const subnets = decodeSubnets(entries)
+  const addresses = decodeAddresses(entries)
   return {
     forwarding,
     failingPorts: entries.filter(entry => FAILING_PORT.test(entry)).map(entry => Number(entry.slice(1))),
@@ -73,5 +74,6 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
     ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),
     ...(subnets && { subnets }),
+    ...(addresses && { addresses }),
   }
 }

@@ -201,6 +201,10 @@ export class CombinedMembership implements Membership, Task {
     if (this.#own.setSubnets(subnets)) this.#reportChanged()
   }
 
+  publishAddresses(addresses: readonly string[]): void {
+    if (this.#own.setAddresses(addresses)) this.#reportChanged()
+  }
+
   #reportChanged(): void {
     this.#view.noteOwnChange()
     this.#view.outdate()

@@ -45,7 +45,15 @@ for (const [most, subnetsOf] of [
     const failingPorts = Array.from({ length: 16 }, (_, i) => 31000 + i)
     const longest: NodeReport = { ...REPORT, portless: true, failingPorts, downPeers: names(4).map(peerTag) }
     for (const report of [REPORT, longest]) {
-      const arrived = (count: number) => received([], { ...report, subnets: networks(count) }).report?.subnets
+      const arrived = (count: number) =>
+        received([], { ...report, subnets: networks(count), addresses: [] }).report?.subnets
       assert.deepEqual([most, most + 1, 200].map(arrived), [networks(most), 'unknown', 'unknown'])
     }
   })
+
+test('addresses arrive, and too many become unknown without taking the room of subnets', () => {
+  const report: NodeReport = { ...REPORT, subnets: ['192.0.2.0/24'], addresses: ['192.0.2.5', '2001:db8::5'] }
+  assert.deepEqual(received(['eth0'], report).report, report)
+  const addresses = Array.from({ length: 20 }, (_, i) => `192.0.2.${i}`)
+  assert.deepEqual(received(['eth0'], { ...report, addresses }).report, { ...report, addresses: 'unknown' })
+})

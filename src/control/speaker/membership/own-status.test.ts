@@ -13,7 +13,7 @@ test('interfaces, report and MACs are published once, and count for this speaker
     membership.publish(['eth0'])
     assert.deepEqual(membership.interfaces().get('a'), new Set(['eth0']))
     membership.report(report)
-    assert.deepEqual(membership.reports().get('a'), report)
+    assert.deepEqual(membership.reports().get('a'), { ...report, addresses: [] })
     membership.identify([mac])
     assert.deepEqual([membership.speakerOf(mac), gossip.length, setup.eventsIn(10)], ['a', 3, events])
   }

@@ -12,6 +12,7 @@ export class OwnStatus {
   #interfaces: readonly string[] | undefined
   #report: NodeReport | undefined
   #subnets: readonly string[] | undefined
+  #addresses: readonly string[] = []
 
   constructor(memberlist: MemberlistMembership, heartbeats: Heartbeats | undefined) {
     this.#memberlist = memberlist
@@ -47,10 +48,16 @@ export class OwnStatus {
     return this.#publishHealth()
   }
 
+  /** Returns whether anything new was published. */
+  setAddresses(addresses: readonly string[]): boolean {
+    this.#addresses = addresses
+    return this.#publishHealth()
+  }
+
   #publishHealth(): boolean {
     const { interfaces, report } = fitHealth({
       interfaces: this.#interfaces,
-      report: this.#report && { ...this.#report, subnets: this.#subnets },
+      report: this.#report && { ...this.#report, subnets: this.#subnets, addresses: this.#addresses },
     })
     const before = this.#status
     if (interfaces?.join('/') === before.interfaces?.join('/') && sameReport(report, before.report)) return false

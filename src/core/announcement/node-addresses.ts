@@ -1,0 +1,80 @@
+/**
+ * The preference for the node that has a Service's address on an interface. Its kernel answers ARP and NDP in any case,
+ * so any other owner would compete with it, and would also attract the traffic to the node's own ports.
+ */
+import type { Config } from '../config/index.ts'
+import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
+import { poolHas } from '../link-prefix/index.ts'
+import { memoized } from '../memoized.ts'
+import type { Reason } from '../reason.ts'
+import type { Node } from '../service.ts'
+import { groupBy } from '../sets.ts'
+import { shortList } from '../words.ts'
+import type { ClusterState } from './cluster-state.ts'
+import type { Rule } from './preferences.ts'
+
+export const nodeAddressesIn = memoized((state: ClusterState) => new NodeAddresses(state))
+
+const inPools = memoized(({ pools }: Config) =>
+  memoized(({ addresses }: Node) => addresses.filter(address => pools.some(pool => poolHas(pool, address)))),
+)
+
+export class NodeAddresses {
+  /** Why the rule must not decide elections although some speakers know it; undefined if it may. */
+  readonly limitation: string | undefined
+  /** For each address of a pool that nodes have: these nodes, sorted. */
+  readonly nodesByAddress = new Map<string, readonly string[]>()
+
+  constructor(state: ClusterState) {
+    const older = [...(state.reports ?? [])].flatMap(([node, { addresses }]) => (addresses === undefined ? node : []))
+    if (older.length > 0)
+      this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and elect without this rule`
+    const ofPools = inPools(state.config)
+    const inStatus = [...state.nodes.values()].flatMap(node =>
+      ofPools(node).map(address => ({ node: node.name, address })),
+    )
+    for (const [ip, owners] of groupBy([...inStatus, ...reportedIn(state)], ({ address }) => formatAddress(address)))
+      this.nodesByAddress.set(ip, [...new Set(owners.map(({ node }) => node))].sort())
+  }
+
+  /** In the order of the addresses: if they are on different nodes, the first one decides. */
+  rulesFor(addresses: readonly Address[]): Rule[] {
+    return this.#among(addresses).map(
+      ({ nodes, reason }) =>
+        node =>
+          nodes.includes(node) ? undefined : reason,
+    )
+  }
+
+  /** Says that the owner has one of the addresses, or why it announces the address of another node. */
+  reasonsFor(owner: string, addresses: readonly Address[], limitation = this.limitation): Reason[] {
+    return this.#among(addresses).map(({ ip, nodes, reason }) => {
+      if (nodes.includes(owner)) return reason
+      const why = limitation ?? 'that node is no candidate'
+      return { ...reason, message: `${belongsTo(ip, nodes)}; node ${owner} announces it, because ${why}` }
+    })
+  }
+
+  #among(addresses: readonly Address[]) {
+    if (this.nodesByAddress.size === 0) return []
+    return [...new Set(addresses.map(formatAddress))].flatMap(ip => {
+      const nodes = this.nodesByAddress.get(ip)
+      if (nodes === undefined) return []
+      const reason: Reason = { code: 'addressOfNode', message: `${belongsTo(ip, nodes)}, whose kernel answers for it` }
+      return { ip, nodes, reason }
+    })
+  }
+}
+
+/** A floating address, or that of a second interface, is in no Node's status. */
+function reportedIn({ reports, hostAddresses = [] }: ClusterState): readonly { node: string; address: Address }[] {
+  if (reports === undefined) return hostAddresses
+  return [...reports].flatMap(([node, { addresses = [] }]) => {
+    const listed = addresses === 'unknown' ? [] : addresses.flatMap(text => parseAddress(text) ?? [])
+    return listed.map(address => ({ node, address }))
+  })
+}
+
+function belongsTo(ip: string, nodes: readonly string[]): string {
+  return `${ip} is an address of node ${shortList(nodes)}`
+}
