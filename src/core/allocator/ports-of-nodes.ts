@@ -16,8 +16,9 @@ export function portOfNodeIn(ports: readonly string[]): string | undefined {
 }
 
 export function portOfNodeReason(pool: Pool, port: string): Reason {
+  const user = PORTS_OF_NODES.get(port)
   const wording = worded({
-    statement: `has only addresses of nodes, where the Service would take port ${port} from ${PORTS_OF_NODES.get(port)}`,
+    statement: `has only addresses of nodes, where the Service would take port ${port} from ${user}`,
     fix: 'change the port, or request the address with the annotation metallb.io/loadBalancerIPs',
   })
   return { ...poolReason(pool, 'portOfNode', wording.message), ...wording }

@@ -219,7 +219,7 @@ export class Space {
     return this.#unremembered.lowest() ?? this.#free.lowest()
   }
 
-  /** The port that the Service would take from a node. It then gets only an address that it requests or has reserved. */
+  /** The port that the Service would take from a node. It then needs a request or a reservation. */
   portTakenFromNode({ ports }: Holding): string | undefined {
     return this.isOfNodes ? portOfNodeIn(ports) : undefined
   }

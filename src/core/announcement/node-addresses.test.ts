@@ -75,7 +75,7 @@ test('the owner and the other nodes give the same reason', () => {
 })
 
 for (const [change, why] of [
-  [LOCAL, /node node-a announces it, because that node is no candidate$/],
+  [LOCAL, /node node-a announces it, because that node cannot$/],
   [{ ...LOCAL, reported: { 'node-c': { addresses: undefined } } }, /the speakers on node-c are of an earlier release/],
 ] as const)
   test(`another owner says: ${why.source}`, () => {

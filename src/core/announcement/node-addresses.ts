@@ -28,7 +28,7 @@ export class NodeAddresses {
   constructor(state: ClusterState) {
     const older = [...(state.reports ?? [])].flatMap(([node, { addresses }]) => (addresses === undefined ? node : []))
     if (older.length > 0)
-      this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and elect without this rule`
+      this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and ignore this rule`
     const ofPools = inPools(state.config)
     const inStatus = [...state.nodes.values()].flatMap(node =>
       ofPools(node).map(address => ({ node: node.name, address })),
@@ -39,18 +39,16 @@ export class NodeAddresses {
 
   /** In the order of the addresses: if they are on different nodes, the first one decides. */
   rulesFor(addresses: readonly Address[]): Rule[] {
-    return this.#among(addresses).map(
-      ({ nodes, reason }) =>
-        node =>
-          nodes.includes(node) ? undefined : reason,
-    )
+    return this.#among(addresses).map(({ nodes, reason }) => {
+      return node => (nodes.includes(node) ? undefined : reason)
+    })
   }
 
   /** Says that the owner has one of the addresses, or why it announces the address of another node. */
   reasonsFor(owner: string, addresses: readonly Address[], limitation = this.limitation): Reason[] {
     return this.#among(addresses).map(({ ip, nodes, reason }) => {
       if (nodes.includes(owner)) return reason
-      const why = limitation ?? 'that node is no candidate'
+      const why = limitation ?? 'that node cannot'
       return { ...reason, message: `${belongsTo(ip, nodes)}; node ${owner} announces it, because ${why}` }
     })
   }

@@ -37,8 +37,8 @@ export interface NodeReport {
    */
   readonly subnets?: readonly string[] | 'unknown'
   /**
-   * The addresses of pools that are on its LAN interfaces; `unknown` if there are too many to list. Absent if its speaker
-   * is of a release that does not prefer the node that has an address.
+   * The addresses of pools that are on its LAN interfaces; `unknown` if there are too many to list. Absent if its
+   * speaker is of a release that does not prefer the node that has an address.
    */
   readonly addresses?: readonly string[] | 'unknown'
 }

@@ -143,6 +143,12 @@ const AGENTS: typeof HOSTS = [
 for (const [what, objects, findings] of [...HOSTS, ...AGENTS])
   test(`the status of ${what}`, async () => assert.deepEqual(await findingsIn(clusterWith(objects)), findings))
 
+test('a node that is down does not answer for its address', async () => {
+  const { status, ...rest } = nodeWithIt('n2')
+  const down = { ...rest, status: { ...status, conditions: [{ type: 'Ready', status: 'Unknown' }] } }
+  assert.doesNotMatch((await findingsIn(clusterWith([onInterface('n2'), down]))).join(), /addressConflict/)
+})
+
 test("a pool shows that its gateway's address is withheld", async () => {
   const { pools } = await statusIn(clusterWith([gateway('192.0.2.9')]))
   assert.match(JSON.stringify(pools[0]), /the gateway of a node/)
