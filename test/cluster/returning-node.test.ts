@@ -6,7 +6,7 @@ import { addressesOf, apply, client, kubectl, node, router } from '../framework/
 import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { arp } from '../framework/lab/harness.ts'
-import { claimsDuring } from '../framework/traffic/arp-claims.ts'
+import { claimsDuring } from '../framework/traffic/capture.ts'
 import { answersAlone, Load } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
 import { serviceYaml, webServers } from '../framework/workloads/index.ts'

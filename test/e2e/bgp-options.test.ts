@@ -2,9 +2,9 @@
  * BGP options beyond upstream's, and the commands and objects that show the state of sessions, with FRR as the router.
  */
 import assert from 'node:assert/strict'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { kubectl, metallbctlOnNode } from '../framework/lab/commands.ts'
 import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { BFD_MS, BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
@@ -24,11 +24,6 @@ interface KernelRoute {
 describe('BGP options and state', { skip }, () => {
   let lab: Lab
   let frr: Frr
-  const kubectl = async (...args: string[]) => {
-    const { code, stdout, stderr } = await lab.kubectl(args)
-    assert.equal(code, 0, stderr)
-    return stdout
-  }
   /** The weight of each node in the router's kernel route. */
   const weights = async () => {
     const routes = await frr.json<Record<string, KernelRoute[]>>('show ip route bgp')
@@ -36,12 +31,7 @@ describe('BGP options and state', { skip }, () => {
     const nodeOf = (ip: string) => lab.plan.nodes.find(({ address }) => address === ip)?.name
     return Object.fromEntries(hops.filter(({ active }) => active).map(({ ip, weight }) => [nodeOf(ip), weight ?? 1]))
   }
-  const show = async (...args: string[]) => {
-    const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const argv = [process.execPath, programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
-    const { stdout, stderr, code } = await lab.node(1).exec([...argv, '--insecure-skip-speaker-tls-verify'])
-    return { text: stdout + stderr, code }
-  }
+  const show = (...args: string[]) => metallbctlOnNode(lab, ['show', 'bgp', ...args])
 
   before(async () => {
     lab = await startLab({ name: 'bgpfeat', notReadyAfterMs: 1000 })
@@ -52,8 +42,8 @@ describe('BGP options and state', { skip }, () => {
     await frr.start()
     const pods = [podYaml('one', 'web', 'node1'), podYaml('two', 'web', 'node1'), podYaml('three', 'web', 'node2')]
     await lab.apply(BGP_GUIDE + pods.join('') + serviceYaml('web', 'web', 'externalTrafficPolicy: Local'))
-    await kubectl('annotate', 'bgppeer', 'tor', ...NAMESPACE, `metallb.io/node-overrides=${OVERRIDES}`)
-    await kubectl('annotate', 'bgpadvertisement', 'bgp', ...NAMESPACE, 'metallb.io/link-bandwidth=100')
+    await kubectl(lab, 'annotate', 'bgppeer', 'tor', ...NAMESPACE, `metallb.io/node-overrides=${OVERRIDES}`)
+    await kubectl(lab, 'annotate', 'bgpadvertisement', 'bgp', ...NAMESPACE, 'metallb.io/link-bandwidth=100')
     await podsReady(lab, ['one', 'two', 'three'])
   })
   after(async () => {
@@ -67,13 +57,13 @@ describe('BGP options and state', { skip }, () => {
       return lab.plan.nodes.map(node => paths.filter(({ peerId }) => peerId === node.address).length).join()
     }
     await waitFor(async () => (await copies()) === '1,1,0', 'one path for each node with endpoints', 30_000)
-    await kubectl('annotate', 'bgppeer', 'tor', ...NAMESPACE, 'metallb.io/add-path=4')
+    await kubectl(lab, 'annotate', 'bgppeer', 'tor', ...NAMESPACE, 'metallb.io/add-path=4')
     await waitFor(async () => (await copies()) === '2,1,0', 'one path for each endpoint', 30_000)
     const shown = async () => (await show('neighbor', '192.168.10.1', '--node', 'node1')).text
     const agreed = /Add-path: up to 4 copies of a path in ipv4/
     // This can take long because BFD may have ended the session.
     await waitFor(async () => agreed.test(await shown()), 'the negotiated option in the output', 30_000)
-    await kubectl('annotate', 'bgppeer', 'tor', ...NAMESPACE, 'metallb.io/add-path-')
+    await kubectl(lab, 'annotate', 'bgppeer', 'tor', ...NAMESPACE, 'metallb.io/add-path-')
     await waitFor(async () => (await copies()) === '1,1,0', 'one path for each node again', 30_000)
   })
 
@@ -83,7 +73,7 @@ describe('BGP options and state', { skip }, () => {
       return node1 / node2
     }
     await waitFor(async () => Math.abs((await ratio()) - 2) < 0.1, 'twice the weight for two endpoints', 30_000)
-    await kubectl('delete', 'pod', 'two', '--wait=false')
+    await kubectl(lab, 'delete', 'pod', 'two', '--wait=false')
     await waitFor(async () => Math.abs((await ratio()) - 1) < 0.1, 'equal weights for one endpoint each', 30_000)
   })
 
@@ -94,23 +84,31 @@ describe('BGP options and state', { skip }, () => {
         .join()
     // BFD may end a session on a busy machine: each state is waited for.
     await waitFor(async () => (await used()) === 'node1,node2', 'the router to use both nodes', 30_000)
-    await kubectl('cordon', 'node1')
-    await kubectl('label', 'node', 'node2', 'metallb.io/drain=')
+    await kubectl(lab, 'cordon', 'node1')
+    await kubectl(lab, 'label', 'node', 'node2', 'metallb.io/drain=')
     const drained = async () =>
       (await frr.ask(`show bgp ipv4 unicast ${PREFIX}`)).includes('graceful-shutdown') &&
       (await frr.table('ipv4'))[PREFIX]?.length === 2 &&
       (await used()) === 'node1'
     await waitFor(drained, 'two paths, one of them marked graceful-shutdown and unused', 30_000)
-    await kubectl('label', 'node', 'node2', 'metallb.io/drain-')
+    await kubectl(lab, 'label', 'node', 'node2', 'metallb.io/drain-')
     await waitFor(async () => (await used()) === 'node1,node2', 'the router to use both nodes again', 30_000)
   })
 
   test('asPathPrepend lengthens the AS path at the router, and wins over the annotation', async () => {
     const pathBecomes = (path: string) =>
       waitFor(async () => (await frr.table('ipv4'))[PREFIX]?.every(one => one.path === path), `the AS path ${path}`)
-    await kubectl('annotate', 'bgpadvertisement', 'bgp', ...NAMESPACE, 'metallb.io/as-path-prepend=1')
+    await kubectl(lab, 'annotate', 'bgpadvertisement', 'bgp', ...NAMESPACE, 'metallb.io/as-path-prepend=1')
     await pathBecomes('64512 64512')
-    await kubectl('patch', 'bgpadvertisement', 'bgp', ...NAMESPACE, '--type=merge', '-p={"spec":{"asPathPrepend":2}}')
+    await kubectl(
+      lab,
+      'patch',
+      'bgpadvertisement',
+      'bgp',
+      ...NAMESPACE,
+      '--type=merge',
+      '-p={"spec":{"asPathPrepend":2}}',
+    )
     await pathBecomes('64512 64512 64512')
   })
 
@@ -146,14 +144,14 @@ describe('BGP options and state', { skip }, () => {
   })
 
   test('kubectl shows BGPSessionStates in the columns of frr-k8s', async () => {
-    const table = async () => kubectl('get', 'bgpsessionstates', ...NAMESPACE)
+    const table = async () => kubectl(lab, 'get', 'bgpsessionstates', ...NAMESPACE)
     const row = (n: number) => new RegExp(`^node${n}-\\S+ +node${n} +192\\.168\\.10\\.1 +Established +Up *$`, 'm')
     await waitFor(async () => {
       const text = await table()
       return [1, 2, 3].every(n => row(n).test(text))
     }, 'an established session in each row')
     assert.match(await table(), /^NAME +NODE +PEER +VRF +BGP +BFD *$/m)
-    await kubectl('delete', 'bgppeer', 'tor', ...NAMESPACE)
+    await kubectl(lab, 'delete', 'bgppeer', 'tor', ...NAMESPACE)
     await waitFor(async () => !(await table()).includes('node1'), 'the states to be deleted with the peer')
   })
 })

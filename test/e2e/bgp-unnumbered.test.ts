@@ -1,9 +1,8 @@
 /** BGP unnumbered over a direct link between each node and a router with FRR. */
 import assert from 'node:assert/strict'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { sh } from '../framework/lab/commands.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctlOnNode, sh } from '../framework/lab/commands.ts'
 import { answers, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
@@ -59,12 +58,7 @@ describe('BGP unnumbered to a router with FRR', { skip }, () => {
     const { stdout } = await lab.router.exec(['ip', 'route', 'show', PREFIX])
     return [...stdout.matchAll(/via inet6 fe80::\S+ dev (\S+)/g)].map(([, device]) => device!).sort()
   }
-  const show = async (...args: string[]) => {
-    const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const argv = [process.execPath, programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', kubeconfig]
-    const { stdout, stderr } = await lab.node(1).exec([...argv, '--insecure-skip-speaker-tls-verify'])
-    return stdout + stderr
-  }
+  const show = async (...args: string[]) => (await metallbctlOnNode(lab, ['show', 'bgp', ...args])).text
   const nodes = () => lab.plan.nodes.map(({ name }) => name)
 
   test('each node and the router discover each other, and IPv4 routes have IPv6 next hops', async () => {

@@ -1,7 +1,8 @@
 /** BGP with a router that runs FRR: it learns the addresses of Services and forwards their traffic. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctl } from '../framework/lab/commands.ts'
 import { answers, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, frrConfig, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
@@ -47,11 +48,7 @@ describe('BGP to a router with FRR', { skip }, () => {
   })
 
   test('metallbctl show bgp prints the state of all speakers', async () => {
-    const show = async (...args: string[]) => {
-      const words = [programFile('metallbctl'), 'show', 'bgp', ...args, '--kubeconfig', lab.kubeconfig]
-      const { stdout, stderr, code } = await run([process.execPath, ...words])
-      return { text: stdout + stderr, code }
-    }
+    const show = (...args: string[]) => metallbctl(lab, ['show', 'bgp', ...args])
     const summary = await show('summary')
     assert.equal(summary.text.match(/192\.168\.10\.1 .* 64513 /g)?.length, 3, summary.text)
     const neighbor = await show('neighbor', '192.168.10.1', '--node', 'node2')

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { services } from '../../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from '../framework/lab/harness.ts'
+import { metricsOf } from '../framework/lab/commands.ts'
+import { addressOf, whyNoLab } from '../framework/lab/harness.ts'
 import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -27,10 +27,7 @@ describe('an address conflict with another host', { skip }, () => {
   after(() => lab?.close())
 
   async function claimed(name: string): Promise<Claimed> {
-    const address = await waitFor(async () => {
-      const { status } = await lab.kube.get(services, { namespace: 'default', name })
-      return status?.loadBalancer?.ingress?.[0]?.ip
-    }, `an address of ${name}`)
+    const address = await addressOf(lab, name)
     return { address, owner: await waitFor(() => lab.owner(address), `an owner of ${address}`) }
   }
   async function warnings(about: string): Promise<string[]> {
@@ -48,9 +45,8 @@ describe('an address conflict with another host', { skip }, () => {
     )
   /** The value that the owner's speaker has for the address. */
   async function metric(name: string, { address, owner }: Claimed): Promise<number> {
-    const args = ['-sk', '-H', 'Authorization: Bearer admin-token', 'https://127.0.0.1:9120/metrics']
-    const { stdout } = await lab.node(owner).exec(['curl', ...args])
-    const line = stdout.split('\n').find(text => text.startsWith(`${name}{`) && text.includes(`ip="${address}"`))
+    const lines = (await metricsOf(lab.node(owner))).split('\n')
+    const line = lines.find(text => text.startsWith(`${name}{`) && text.includes(`ip="${address}"`))
     return Number(line?.split(' ').at(-1) ?? 0)
   }
   /** The MAC address in the router's neighbor table, which changes with every gratuitous packet. */

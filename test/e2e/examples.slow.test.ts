@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { kubectl } from '../framework/lab/commands.ts'
 import { isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
@@ -47,14 +48,9 @@ async function prints(router: Frr | Bird, command: string, pattern: RegExp, time
 describe('the examples for BGP', { skip }, () => {
   let lab: Lab
 
-  async function kubectl(...args: string[]): Promise<void> {
-    const { code, stderr } = await lab.kubectl(args)
-    assert.equal(code, 0, stderr)
-  }
-
   async function switchTo(example: string): Promise<void> {
-    await kubectl('delete', 'bgppeers,bgpadvertisements', '--all', '-n', 'metallb-system')
-    await kubectl('apply', '-k', `${process.cwd()}/examples/${example}`)
+    await kubectl(lab, 'delete', 'bgppeers,bgpadvertisements', '--all', '-n', 'metallb-system')
+    await kubectl(lab, 'apply', '-k', `${process.cwd()}/examples/${example}`)
   }
 
   before(async () => {
@@ -72,8 +68,8 @@ describe('the examples for BGP', { skip }, () => {
       await routed(lab.router, [1, 2, 3])
       assert.ok(await isAnswered(lab.client, `http://${ADDRESS}/`, TIMEOUT_MS))
 
-      await kubectl('label', 'node', 'node2', 'metallb.io/drain=')
-      t.after(() => kubectl('label', 'node', 'node2', 'metallb.io/drain-'))
+      await kubectl(lab, 'label', 'node', 'node2', 'metallb.io/drain=')
+      t.after(() => kubectl(lab, 'label', 'node', 'node2', 'metallb.io/drain-'))
       await routed(lab.router, [1, 3])
     })
 

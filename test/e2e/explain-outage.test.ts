@@ -1,7 +1,8 @@
 /** `metallbctl explain` while the controller or a node does not work. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctl } from '../framework/lab/commands.ts'
 import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -18,9 +19,7 @@ describe('metallbctl explain in an outage', { skip }, () => {
   after(() => lab?.close())
 
   async function explain(service: string, ...flags: string[]): Promise<string> {
-    const words = [programFile('metallbctl'), 'explain', 'service', service, '--kubeconfig', lab.kubeconfig]
-    const { stdout, stderr } = await run([process.execPath, ...words, ...flags])
-    return stdout + stderr
+    return (await metallbctl(lab, ['explain', 'service', service, ...flags])).text
   }
 
   test('explain names a hanging controller as the reason for a missing address', async () => {

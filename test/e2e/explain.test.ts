@@ -4,7 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
-import { DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctl } from '../framework/lab/commands.ts'
 import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -35,12 +36,8 @@ describe('metallbctl explain with --require-majority', { skip }, () => {
   })
   after(() => lab?.close())
 
-  /** Runs on this machine, which reaches the API server but no node. */
-  async function explain(...args: string[]): Promise<string> {
-    const words = [programFile('metallbctl'), 'explain', 'service', 'default/web', '--kubeconfig', kubeconfig]
-    const { stdout, stderr } = await run([process.execPath, ...words, ...args])
-    return stdout + stderr
-  }
+  const explain = async (...args: string[]) =>
+    (await metallbctl({ kubeconfig }, ['explain', 'service', 'default/web', ...args])).text
   const explanation = async (): Promise<Explanation> => JSON.parse(await explain('-o', 'json'))
   const rows = ({ layer2 }: Explanation) =>
     layer2.nodes.map(({ node, announces, by, reasons }) => [node, announces, by, ...reasons.map(({ code }) => code)])

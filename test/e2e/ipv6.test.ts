@@ -1,11 +1,10 @@
 /** IPv6 Services by layer 2: NDP, traffic, dual-stack and failover. */
 import assert from 'node:assert/strict'
-import { createInterface } from 'node:readline'
 import { after, before, describe, test } from 'node:test'
-import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, longestGap, Probe, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
-import { answers, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { addressesOf, answers, podsReady, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
+import { capture } from '../framework/traffic/capture.ts'
 import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -14,17 +13,6 @@ const CONFIG = poolYaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]) + ALL_BY_LAYER_2
 
 describe('IPv6 by layer 2', { skip }, () => {
   let lab: Lab
-  const addressesOf = async (name: string, count: number) => {
-    const ingress = async () => {
-      const { status } = await lab.kube.get(services, { namespace: 'default', name })
-      return (status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip!)
-    }
-    return await waitFor(async () => {
-      const found = await ingress()
-      return found.length === count ? found : undefined
-    }, `${count} addresses of ${name}`)
-  }
-  const ownerOf = (address: string) => waitFor(() => lab.owner(address), `a node to answer for ${address}`)
 
   before(async () => {
     lab = await startLab({ name: 'ipv6test', notReadyAfterMs: 1000 })
@@ -37,9 +25,9 @@ describe('IPv6 by layer 2', { skip }, () => {
   after(() => lab?.close())
 
   test('one node answers for the address of an IPv6 Service, and requests reach every back end', async () => {
-    const [address = ''] = await addressesOf('six', 1)
+    const [address = ''] = await addressesOf(lab, 'six', 1)
     assert.match(address, /^fd00:192:168:10::/)
-    assert.match(await ownerOf(address), /^node[123]$/)
+    assert.match(await waitForOwner(lab, address), /^node[123]$/)
     await waitFor(async () => {
       const seen = await answers(lab.client, `http://[${address}]/`, 30)
       return new Set(seen.map(({ pod }) => pod)).size === PODS.length
@@ -47,7 +35,7 @@ describe('IPv6 by layer 2', { skip }, () => {
   })
 
   test('a dual-stack Service is reachable at both addresses', async () => {
-    const [four = '', six = ''] = await addressesOf('both', 2)
+    const [four = '', six = ''] = await addressesOf(lab, 'both', 2)
     assert.match(four, /^192\.168\.10\./)
     for (const host of [four, `[${six}]`])
       assert.equal((await answers(lab.client, `http://${host}/`, 10)).length >= 10, true)
@@ -58,15 +46,15 @@ describe('IPv6 by layer 2', { skip }, () => {
       podYaml('one', 'one', 'node2') + serviceYaml('one', 'one', 'externalTrafficPolicy: Local, ipFamilies: [IPv6]'),
     )
     await podsReady(lab, ['one'])
-    const [address = ''] = await addressesOf('one', 1)
-    assert.equal(await ownerOf(address), 'node2')
+    const [address = ''] = await addressesOf(lab, 'one', 1)
+    assert.equal(await waitForOwner(lab, address), 'node2')
     const [seen] = await answers(lab.client, `http://[${address}]/`, 1)
     assert.equal(seen?.client, lab.plan.client.address6)
   })
 
   test('unicast neighbor solicitations and duplicate address detection are answered', async () => {
-    const [address = ''] = await addressesOf('six', 1)
-    const owner = lab.node(await ownerOf(address))
+    const [address = ''] = await addressesOf(lab, 'six', 1)
+    const owner = lab.node(await waitForOwner(lab, address))
     await sh(lab.client, `ip neigh replace ${address} lladdr ${owner.mac} dev eth0 nud probe`)
     await waitFor(async () => {
       const { stdout } = await lab.client.exec(['ip', '-6', 'neigh', 'show', address])
@@ -81,11 +69,9 @@ describe('IPv6 by layer 2', { skip }, () => {
   })
 
   test('if the owner fails another node sends advertisements with the override flag, and requests succeed', async t => {
-    const [address = ''] = await addressesOf('six', 1)
-    const before = await ownerOf(address)
-    const dump = lab.client.start(['tcpdump', '-i', 'eth0', '-nnlv', '--immediate-mode', 'dst host ff02::1'])
-    const captured: string[] = []
-    createInterface({ input: dump.stdout! }).on('line', line => captured.push(line))
+    const [address = ''] = await addressesOf(lab, 'six', 1)
+    const before = await waitForOwner(lab, address)
+    const dump = await capture('dst host ff02::1', ['-v'], lab.client.netns)
     const probe = new Probe(lab.client, `http://[${address}]/`)
     try {
       await waitFor(() => probe.responsesSince(0).length >= 20, 'responses')
@@ -94,12 +80,12 @@ describe('IPv6 by layer 2', { skip }, () => {
       await waitFor(() => probe.responsesSince(killedAt + 1000).length >= 20, 'responses after the failure', 30_000)
       t.diagnostic(`${longestGap(probe.attempts)?.ms.toFixed(0)} ms without a response`)
     } finally {
-      dump.kill('SIGKILL')
+      await dump.end()
       await probe.stop()
     }
-    assert.notEqual(await ownerOf(address), before)
+    assert.notEqual(await waitForOwner(lab, address), before)
     assert.match(
-      captured.join(' '),
+      dump.lines.join(' '),
       new RegExp(`neighbor advertisement, length 32, tgt is ${address}, Flags \\[override\\]`),
     )
   })

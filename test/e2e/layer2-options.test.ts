@@ -1,8 +1,8 @@
 /** Layer 2 with selected interfaces that fail, with `--hold-down`, and with the commands that move addresses. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { BACK_ENDS, DEMO_MANIFEST, type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { sh } from '../framework/lab/commands.ts'
+import { BACK_ENDS, DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctl, sh } from '../framework/lab/commands.ts'
 import { addressOf, podsReady, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -117,17 +117,11 @@ describe('metallbctl drain, undrain and move', { skip }, () => {
   })
   after(() => lab?.close())
 
-  async function metallbctl(...args: string[]) {
-    const flags = ['--kubeconfig', lab.kubeconfig, '--timeout', '30s']
-    const { code, stdout, stderr } = await run([process.execPath, programFile('metallbctl'), ...args, ...flags])
-    return { code, text: stdout + stderr }
-  }
-
   test('when a command returns, the node that it names answers', async () => {
     const { address, owner: first } = await serveDemo(lab)
     /** Returns the node to which the command says the address moves. */
     const moved = async (...args: string[]) => {
-      const { code, text } = await metallbctl(...args)
+      const { code, text } = await metallbctl(lab, [...args, '--timeout', '30s'])
       assert.equal(code, 0, text)
       assert.doesNotMatch(text, /warning/)
       const [, target] = /default\/web .* -> (\S+)/.exec(text) ?? assert.fail(text)
@@ -136,7 +130,7 @@ describe('metallbctl drain, undrain and move', { skip }, () => {
     }
     const second = await moved('drain', first)
     assert.notEqual(second, first)
-    const refused = await metallbctl('move', 'service', 'default/web', '--to', first)
+    const refused = await metallbctl(lab, ['move', 'service', 'default/web', '--to', first, '--timeout', '30s'])
     assert.equal(refused.code, 1)
     assert.match(refused.text, /cannot announce it: .* is labelled metallb.io\/drain/)
     assert.equal(await moved('undrain', first), first)

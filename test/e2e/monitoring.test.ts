@@ -4,7 +4,7 @@ import { after, before, beforeEach, describe, test } from 'node:test'
 import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { PANELS, RULES } from '../framework/deploy/monitoring.ts'
 import { eventually } from '../framework/eventually.ts'
-import { sh, sysctl } from '../framework/lab/commands.ts'
+import { kubectl, sh, sysctl } from '../framework/lab/commands.ts'
 import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../framework/routers/bird.ts'
@@ -105,10 +105,6 @@ describe('alerts and dashboards', { skip }, () => {
     await shows({ Speakers: '2' })
   }
 
-  async function kubectl(...args: string[]): Promise<void> {
-    const { code, stderr } = await lab.kubectl(args)
-    assert.equal(code, 0, stderr)
-  }
   const sessions = (peer: string, ...values: number[]) =>
     values.map((value, index) => `speaker-node${index + 1} → ${peer} ${value}`).join(', ')
 
@@ -168,7 +164,7 @@ describe('alerts and dashboards', { skip }, () => {
     await fill(10)
     await shows({ 'Exhausted pools': '1', 'Services not announced': '10' })
     await fires({ ...above85, MetalLBAddressPoolUsage95Percent: /95 % .* small/, MetalLBAddressPoolExhausted: /small/ })
-    await kubectl('delete', '--wait=false', 'service', ...names)
+    await kubectl(lab, 'delete', '--wait=false', 'service', ...names)
   })
 
   test('a Service requests an address in no pool, and then gets it from a pool without an advertisement', async () => {
@@ -184,7 +180,7 @@ describe('alerts and dashboards', { skip }, () => {
     await shows({
       'Why Services are not announced': 'default/far bgp notAdvertised 2, default/far layer2 notAdvertised 2',
     })
-    await kubectl('delete', 'service', 'far')
+    await kubectl(lab, 'delete', 'service', 'far')
   })
 
   test('another host claims an address', async () => {
@@ -193,7 +189,7 @@ describe('alerts and dashboards', { skip }, () => {
     await fires({ MetalLBLayer2AddressConflict: summary }, () => lab.client.exec(claim))
     await shows({ 'Address conflicts': new RegExp(`^${address} ${lab.client.mac} \\d+$`) })
     // The speaker would report the later claims in a minute, if it still had the address.
-    await kubectl('delete', 'service', 'web')
+    await kubectl(lab, 'delete', 'service', 'web')
     await shows({ Owners: '' })
     await forget()
     await lab.apply(serviceAt('web', address))
@@ -230,8 +226,8 @@ describe('alerts and dashboards', { skip }, () => {
       await bird.ask('restart', 'node2')
     }
     await fires({ MetalLBBGPSessionFlapping: /speaker-node2 .* 192.168.10.1/ })
-    await kubectl('delete', 'service', 'routed')
-    await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'tor')
+    await kubectl(lab, 'delete', 'service', 'routed')
+    await kubectl(lab, 'delete', '-n', 'metallb-system', 'bgppeer', 'tor')
     await shows({ 'BGP sessions': '' })
     await forget()
   })
@@ -245,7 +241,7 @@ describe('alerts and dashboards', { skip }, () => {
     await fires({ MetalLBBFDSessionDown: /speaker-node\d .* 192.168.10.1$/ })
     await bird.kill()
     await fires({ MetalLBBGPSessionDown: /192.168.10.1:179/ })
-    await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'tor')
+    await kubectl(lab, 'delete', '-n', 'metallb-system', 'bgppeer', 'tor')
   })
 
   test("a BGPPeer selects no node, a Service has the gateway's address, and an owner lacks the subnet", async () => {
@@ -256,8 +252,8 @@ describe('alerts and dashboards', { skip }, () => {
       MetalLBHostAddressAssigned: /default\/gateway .* 192.168.10.1/,
       MetalLBLayer2OwnerOffNetwork: /^speaker-node2 /,
     })
-    await kubectl('delete', 'service', 'gateway', 'dark')
-    await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'nowhere')
+    await kubectl(lab, 'delete', 'service', 'gateway', 'dark')
+    await kubectl(lab, 'delete', '-n', 'metallb-system', 'bgppeer', 'nowhere')
   })
 
   test('the speakers do not reach each other, and then one stops', async () => {
@@ -272,14 +268,14 @@ describe('alerts and dashboards', { skip }, () => {
   })
 
   test('the configuration is invalid, and then the controller starts with it', async () => {
-    await kubectl('delete', 'validatingwebhookconfiguration', '--all') // the webhooks would refuse the pool
+    await kubectl(lab, 'delete', 'validatingwebhookconfiguration', '--all') // the webhooks would refuse the pool
     await lab.apply(poolYaml('twice', `${address}/32`, 'autoAssign: false'))
     const stale = { MetalLBStaleConfig: /^(controller|speaker-node\d) / }
     await shows({ Configuration: 'controller 0, speaker-node1 0, speaker-node2 0' })
     await fires(stale)
     await lab.restartController()
     await fires({ ...stale, MetalLBConfigNotLoaded: /^controller / })
-    await kubectl('delete', '-n', 'metallb-system', 'ipaddresspool', 'twice')
+    await kubectl(lab, 'delete', '-n', 'metallb-system', 'ipaddresspool', 'twice')
   })
 
   test('the controller stops, and then starts with a certificate that expires tomorrow', async () => {

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
 import { OWNER_ANNOTATION } from '../../src/core/service.ts'
-import { type Lab, programFile, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { metallbctl } from '../framework/lab/commands.ts'
 import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
@@ -32,14 +33,7 @@ describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
     const second = await recordedOwner(first)
     const announcements = count(first, 'serviceAnnounced')
     await lab.heal()
-    const { stdout } = await run([
-      process.execPath,
-      programFile('metallbctl'),
-      'undrain',
-      first,
-      '--kubeconfig',
-      lab.kubeconfig,
-    ])
+    const { stdout } = await metallbctl(lab, ['undrain', first])
     assert.match(stdout, /is in service; other nodes keep 1 layer 2 Service/)
     assert.equal(await lab.owner(address), second)
     assert.equal(count(first, 'serviceAnnounced'), announcements)

@@ -1,9 +1,8 @@
 /** Open connections stay with their node while its speaker is absent, behind a router that repeats ARP and NDP. */
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
-import { services } from '../../src/api/kubernetes/index.ts'
 import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { addressesOf, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
@@ -23,10 +22,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     lab = await startLab({ name: 'open-connections' })
     await lab.apply(MANIFEST)
     await podsReady(lab, ['web'])
-    addresses = await waitFor(async () => {
-      const { status } = await lab.kube.get(services, { namespace: 'default', name: 'web' })
-      return status?.loadBalancer?.ingress?.map(({ ip }) => ip!)
-    }, 'the addresses')
+    addresses = await addressesOf(lab, 'web')
     owner = await waitFor(() => lab.owner(addresses[0]!), 'an owner')
   })
   after(() => lab?.close())

@@ -1,19 +1,12 @@
 /** Pools contain the addresses of the gateway (.1), of the client (.2) and a floating address of a node (.3). */
 import assert from 'node:assert/strict'
-import { execFile } from 'node:child_process'
 import { after, before, describe, test } from 'node:test'
-import {
-  addressConflictsOf,
-  configurationStates,
-  events,
-  hostAddressesOf,
-  pods,
-  services,
-} from '../../src/api/index.ts'
-import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
+import { addressConflictsOf, configurationStates, events, hostAddressesOf, pods } from '../../src/api/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { peakRate } from '../../src/testing/peak-rate.ts'
-import { sh } from '../framework/lab/commands.ts'
-import { whyNoLab } from '../framework/lab/harness.ts'
+import { metallbctl, sh } from '../framework/lab/commands.ts'
+import { addressOf, whyNoLab } from '../framework/lab/harness.ts'
+import { type Capture, capture } from '../framework/traffic/capture.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const namespace = 'metallb-system'
@@ -24,21 +17,11 @@ const six = (host: number) => `fd00:192:168:10::${host}`
 
 describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
   let lab: Lab
-  let captured = ''
+  let captured: Capture
 
-  const metallbctl = (args: string[], input = '') =>
-    new Promise<string>(resolve => {
-      const argv = [programFile('metallbctl'), ...args, '--kubeconfig', lab.kubeconfig]
-      execFile(process.execPath, argv, (_error, stdout, stderr) => resolve(stdout + stderr)).stdin!.end(input)
-    })
-  const addressOf = (name: string) =>
-    waitFor(async () => {
-      const { status } = await lab.kube.get(services, { namespace: 'default', name })
-      return status?.loadBalancer?.ingress?.[0]?.ip
-    }, `an address of ${name}`)
   async function create(name: string, spec = ''): Promise<string> {
     await lab.apply(serviceYaml(name, 'web', spec))
-    return addressOf(name)
+    return addressOf(lab, name)
   }
   async function warningsOf(name: string): Promise<string> {
     const all = await lab.kube.list(events, { namespace: 'default' })
@@ -51,7 +34,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
       .flatMap(addressConflictsOf)
       .map(({ ip }) => ip)
       .sort()
-  const frames = (pattern: string) => captured.split('\n').filter(line => new RegExp(pattern).test(line))
+  const frames = (pattern: string) => captured.lines.filter(line => new RegExp(pattern).test(line))
   const probesFor = (ip: string) => frames(`who-has ${ip} tell 0.0.0.0| :: > .* who has ${ip},`).length
   const announcements = (node: string, ip: string) =>
     frames(`${lab.node(node).mac} > (ff|33).*(Reply ${ip} |tgt is ${ip},)`).length
@@ -68,12 +51,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
       sysctl -w net.ipv4.conf.all.arp_ignore=0 net.ipv4.conf.eth0.arp_ignore=0`
     for (const node of NODES) await sh(lab.node(node), ipvs)
     await sh(lab.router, 'sysctl -w net.ipv4.conf.eth0.proxy_arp=1 net.ipv4.conf.eth0.proxy_arp_pvlan=1')
-    const tcpdump = lab.client.start('tcpdump -Z root --immediate-mode -s200 -lnett -i eth0 arp or icmp6'.split(' '))
-    for (const stream of [tcpdump.stdout!, tcpdump.stderr!])
-      stream.on('data', text => {
-        captured += text
-      })
-    await waitFor(() => captured.includes('listening on'), 'tcpdump')
+    captured = await capture('arp or icmp6', ['-ett', '-s200'], lab.client.netns)
   })
   after(() => lab?.close())
 
@@ -85,7 +63,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
     await lab.apply(serviceYaml('taken4', 'web') + serviceYaml('taken6', 'web', 'ipFamilies: [IPv6]'))
     await lab.restartController()
     await Promise.all(NODES.map(node => lab.restartSpeaker(node)))
-    assert.deepEqual([await addressOf('taken4'), await addressOf('taken6')], [four(2), six(2)])
+    assert.deepEqual([await addressOf(lab, 'taken4'), await addressOf(lab, 'taken6')], [four(2), six(2)])
   })
 
   test("the client's answer to the first announcement is a Warning with its MAC", async () => {
@@ -93,7 +71,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
     for (const name of ['taken4', 'taken6']) {
       const warning = await waitFor(async () => (await warningsOf(name)) || undefined, `a warning for ${name}`)
       assert.ok(
-        warning.startsWith(`Warning another host, ${lab.client.mac}, answers for ${await addressOf(name)} `),
+        warning.startsWith(`Warning another host, ${lab.client.mac}, answers for ${await addressOf(lab, name)} `),
         warning,
       )
     }
@@ -106,7 +84,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
       'all reports',
     )
     assert.match(
-      await metallbctl(['plan', '--live', '--with', '-'], serviceYaml('free4', 'web')),
+      (await metallbctl(lab, ['plan', '--live', '--with', '-'], serviceYaml('free4', 'web'))).text,
       /free4.*192\.168\.10\.4/,
     )
     assert.deepEqual([await create('free4'), await create('free6', 'ipFamilies: [IPv6]')], [four(4), six(4)])
@@ -116,7 +94,7 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
     assert.equal(await create('gateway', `loadBalancerIP: ${four(1)}`), four(1))
     await waitFor(async () => (await warningsOf('gateway')).includes('the gateway of a node'), 'a warning')
     for (const command of ['explain service default/gateway', 'validate --live'])
-      assert.match(await metallbctl(command.split(' ')), /the\s+gateway\s+of\s+a\s+node/)
+      assert.match((await metallbctl(lab, command.split(' '))).text, /the\s+gateway\s+of\s+a\s+node/)
   })
 
   test('proxy ARP and kube-ipvs0 are no conflict, and a conflict ends with its Service', async () => {

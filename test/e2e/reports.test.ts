@@ -1,9 +1,9 @@
 /** Events, logs and commands about Services that no node announces, held nodes, and speakers that do not respond. */
 import assert from 'node:assert/strict'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { DEMO_MANIFEST, type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from '../framework/lab/harness.ts'
+import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { kubectl, metallbctlOnNode } from '../framework/lab/commands.ts'
+import { addressOf, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
 import { fromPool, peerYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -24,33 +24,20 @@ interface Row {
 describe('events and commands', { skip }, () => {
   let lab: Lab
   let address = ''
-  const kubectl = async (...args: string[]) => {
-    const { code, stdout, stderr } = await lab.kubectl(args)
-    assert.equal(code, 0, stderr)
-    return stdout
-  }
   const events = async (reason: string) => {
     const line = '{.involvedObject.kind} {.involvedObject.name} {.type} from {.reportingInstance}: {.message}'
     const path = `{range .items[?(@.reason=="${reason}")]}${line}{"\\n"}{end}`
-    return (await kubectl('get', 'events', '-A', '-o', `jsonpath=${path}`)).trim().split('\n').sort()
+    return (await kubectl(lab, 'get', 'events', '-A', '-o', `jsonpath=${path}`)).trim().split('\n').sort()
   }
   /** Runs metallbctl on a node. */
-  const metallbctl = async (...args: string[]) => {
-    const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
-    const words = [programFile('metallbctl'), ...args, '--kubeconfig', kubeconfig, '--insecure-skip-speaker-tls-verify']
-    return lab.node(1).exec([process.execPath, ...words])
-  }
   const rows = async (): Promise<readonly Row[]> =>
-    JSON.parse((await metallbctl('explain', 'service', 'default/web', '-o', 'json')).stdout).layer2.nodes
+    JSON.parse((await metallbctlOnNode(lab, ['explain', 'service', 'default/web', '-o', 'json'])).stdout).layer2.nodes
 
   before(async () => {
     lab = await startLab({ name: 'extold', notReadyAfterMs: 1000, speakerFlags: ['--hold-down=15s'] })
     await lab.apply(DEMO_MANIFEST + MORE)
-    const path = 'jsonpath={.status.loadBalancer.ingress[0].ip}'
-    await waitFor(async () => {
-      address = (await kubectl('get', 'service', 'web', '-o', path)).trim()
-      return address !== '' && (await lab.owner(address)) !== undefined
-    }, 'an address, and an owner')
+    address = await addressOf(lab)
+    await waitForOwner(lab, address)
   })
   after(() => lab?.close())
 
@@ -62,7 +49,7 @@ describe('events and commands', { skip }, () => {
   })
 
   test('if labels exclude every node, one speaker creates one event', async () => {
-    await kubectl('label', 'nodes', '--all', `${EXCLUDE}=`)
+    await kubectl(lab, 'label', 'nodes', '--all', `${EXCLUDE}=`)
     await waitFor(async () => (await events('announceSkipped'))[0] !== '', 'the event', 20_000)
     await waitFor(async () => (await rows()).every(({ announces }) => !announces), 'all nodes to stop announcing')
     const [event, ...more] = await events('announceSkipped')
@@ -72,7 +59,7 @@ describe('events and commands', { skip }, () => {
       new RegExp(`^Service web Warning from speaker-node1: no node is left .* nodes ${nodes} have the label`),
     )
     assert.deepEqual(more, [])
-    await kubectl('label', 'nodes', '--all', `${EXCLUDE}-`)
+    await kubectl(lab, 'label', 'nodes', '--all', `${EXCLUDE}-`)
     await waitFor(() => lab.owner(address), 'an owner again')
   })
 
@@ -94,7 +81,7 @@ describe('events and commands', { skip }, () => {
   test('show bgp names a speaker that does not respond and prints the state of the others', async () => {
     lab.freeze('speaker-node3')
     try {
-      const { stdout, stderr, code } = await metallbctl('show', 'bgp', 'sum', '-o', 'json')
+      const { stdout, stderr, code } = await metallbctlOnNode(lab, ['show', 'bgp', 'sum', '-o', 'json'])
       assert.equal(code, 4, stderr)
       assert.match(stderr, /speaker on node node3: /)
       const shown = JSON.parse(stdout) as { node: string; bgp: { neighbors: { name: string; state: string }[] } }[]
@@ -108,9 +95,9 @@ describe('events and commands', { skip }, () => {
     } finally {
       await lab.heal()
     }
-    const neighbor = await metallbctl('show', 'bgp', 'neigh', '192.0.2.9', '--node', 'node2')
+    const neighbor = await metallbctlOnNode(lab, ['show', 'bgp', 'neigh', '192.0.2.9', '--node', 'node2'])
     assert.equal(neighbor.code, 1)
     assert.match(neighbor.stderr, /no neighbor 192\.0\.2\.9 on node node2, only 192\.168\.10\.1 \(tor\)\n/)
-    assert.match((await metallbctl('show', 'bgp', 'ip')).stderr, /bgp ip: ipv4 or ipv6\?/)
+    assert.match((await metallbctlOnNode(lab, ['show', 'bgp', 'ip'])).stderr, /bgp ip: ipv4 or ipv6\?/)
   })
 })

@@ -5,7 +5,7 @@ import { pods, services } from '../../src/api/index.ts'
 import { type Lab, must, SERVICE_RANGE, startLab, waitFor } from '../../src/lab/index.ts'
 import { sh } from '../framework/lab/commands.ts'
 import { arp, whyNoLab } from '../framework/lab/harness.ts'
-import { claimsDuring } from '../framework/traffic/arp-claims.ts'
+import { claimsDuring } from '../framework/traffic/capture.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const POOL = layer2Yaml('lan', SERVICE_RANGE)

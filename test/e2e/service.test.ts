@@ -1,11 +1,12 @@
 /** Services of type LoadBalancer with layer 2: allocation, announcement, failures and restarts. */
 import assert from 'node:assert/strict'
-import { once } from 'node:events'
 import { after, before, describe, test } from 'node:test'
 import { ipAddressPools } from '../../src/api/index.ts'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Host, type Lab, measureFailover, startLab, waitFor } from '../../src/lab/index.ts'
-import { answers, arp, isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { metricsOf } from '../framework/lab/commands.ts'
+import { addressOf, answers, arp, isAnswered, podsReady, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
+import { capture } from '../framework/traffic/capture.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -61,11 +62,11 @@ describe('Services of type LoadBalancer', { skip }, () => {
 
   test("ARP packets for the address have the owner's MAC only", async () => {
     const owner = await waitForOwner(lab, address)
-    const capture = await captureClaims(lab, lab.client, address)
+    const captured = await captureClaims(lab, lab.client, address)
     for (let i = 0; i < 5; i++) assert.deepEqual(await arpReplies(lab, address), [lab.node(owner).mac])
     await forgetNeighbours(lab.client)
     await answers(lab.client, `http://${address}/`, 5)
-    const claims = await capture.stop()
+    const claims = await captured.stop()
     assert.ok(claims.length >= 6, `captured ${claims.length} packets`)
     assert.deepEqual([...new Set(claims)], [lab.node(owner).mac])
   })
@@ -111,11 +112,11 @@ describe('Services of type LoadBalancer', { skip }, () => {
   test('restarting the speaker of another node does not affect the address', async () => {
     const owner = await waitForOwner(lab, address)
     const other = ['node1', 'node2', 'node3'].find(node => node !== owner)!
-    const capture = await captureClaims(lab, lab.client, address)
+    const captured = await captureClaims(lab, lab.client, address)
     await lab.restartSpeaker(other)
     await useNewService(lab, 'after-speaker')
     assert.deepEqual(await arpReplies(lab, address), [lab.node(owner).mac])
-    assert.deepEqual([...new Set(await capture.stop())], [lab.node(owner).mac])
+    assert.deepEqual([...new Set(await captured.stop())], [lab.node(owner).mac])
   })
 
   test('the owner has its address again after a restart of its speaker', async () => {
@@ -148,7 +149,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     await waitForOwner(lab, await addressOf(lab, 'kept'))
     const before = await statuses(lab)
     const old = (await serviceOf(lab, 'kept')).metadata.resourceVersion
-    const capture = await captureClaims(lab, lab.client, address)
+    const captured = await captureClaims(lab, lab.client, address)
     await lab.cut(owner, ['mgmt']) // its watches then resume from a version that the server no longer has
     await apply(lab, serviceYaml('meanwhile', 'web'))
     await addressOf(lab, 'meanwhile')
@@ -161,7 +162,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     assert.deepEqual(await statuses(lab), before)
     assert.equal(await lab.owner(address), owner)
     assert.deepEqual(
-      [...new Set(await capture.stop())].filter(mac => mac !== lab.node(owner).mac),
+      [...new Set(await captured.stop())].filter(mac => mac !== lab.node(owner).mac),
       [],
     )
     await deleteServices(lab, ['kept'])
@@ -257,15 +258,6 @@ function serviceOf(lab: Lab, name: string): Promise<ServiceResource> {
   return lab.kube.get(services, { namespace: 'default', name })
 }
 
-function addressOf(lab: Lab, name: string): Promise<string> {
-  const read = async () => (await serviceOf(lab, name)).status?.loadBalancer?.ingress?.[0]?.ip
-  return waitFor(read, `Service ${name} to have an address`)
-}
-
-function waitForOwner(lab: Lab, address: string): Promise<string> {
-  return waitFor(() => lab.owner(address), `a node to answer for ${address}`)
-}
-
 /** The MAC addresses that reply to one ARP request. A request is repeated if a busy machine has missed the replies. */
 function arpReplies(lab: Lab, address: string): Promise<string[]> {
   return waitFor(async () => {
@@ -302,9 +294,7 @@ async function poolUsage(lab: Lab): Promise<string> {
 
 /** The metric metallb_k8s_client_config_stale_bool of the controller. */
 async function staleness(lab: Lab): Promise<string | undefined> {
-  const args = ['-sk', '-H', 'Authorization: Bearer admin-token', 'https://127.0.0.1:9120/metrics']
-  const { stdout } = await lab.control.exec(['curl', ...args])
-  return /^metallb_k8s_client_config_stale_bool(?:\{[^}]*\})? (\d)$/m.exec(stdout)?.[1]
+  return /^metallb_k8s_client_config_stale_bool(?:\{[^}]*\})? (\d)$/m.exec(await metricsOf(lab.control))?.[1]
 }
 
 async function forgetNeighbours(host: Host): Promise<void> {
@@ -313,16 +303,10 @@ async function forgetNeighbours(host: Host): Promise<void> {
 
 /** Captures the MAC addresses in ARP replies and gratuitous ARP packets for the address that reach a machine. */
 async function captureClaims(lab: Lab, host: Host, address: string): Promise<{ stop(): Promise<string[]> }> {
-  const tcpdump = host.start(['tcpdump', '-lnei', 'eth0', '--immediate-mode', 'arp', 'and', 'host', address])
-  let text = ''
-  tcpdump.stdout!.on('data', chunk => {
-    text += chunk
-  })
-  await once(tcpdump.stderr!, 'data') // "listening on eth0"
+  const { lines, end } = await capture(`arp and host ${address}`, ['-e'], host.netns)
   const stop = async () => {
-    tcpdump.kill('SIGTERM')
-    await once(tcpdump, 'close')
-    const claims = text.split('\n').filter(line => / is-at | who-has (\S+) .*tell \1,/.test(line))
+    await end()
+    const claims = lines.filter(line => / is-at | who-has (\S+) .*tell \1,/.test(line))
     return claims.map(line => / ([0-9a-f:]{17}) > /.exec(line)![1]!).filter(mac => mac !== lab.client.mac)
   }
   return { stop }

@@ -1,9 +1,9 @@
 /** Services on a second network, to which not every node has a working link. */
 import assert from 'node:assert/strict'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Lab, must, programFile, startLab } from '../../src/lab/index.ts'
+import { type Lab, must, startLab } from '../../src/lab/index.ts'
 import { eventually } from '../framework/eventually.ts'
+import { metallbctlOnNode, metricsOf } from '../framework/lab/commands.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
@@ -19,18 +19,13 @@ describe('nodes without the subnet', { skip: whyNoLab() ?? false }, () => {
     await ip(machine, 'link set eth1 up')
   }
 
-  async function metricsOf(node: string): Promise<string> {
-    const args = ['-sk', '-H', 'Authorization: Bearer admin-token', 'https://127.0.0.1:9120/metrics']
-    return (await lab.node(node).exec(['curl', ...args])).stdout
-  }
-
   /** Waits until each address has one owner, these nodes are the owners, and the client reaches all addresses. */
   const servedBy = (...nodes: string[]) =>
     eventually(async () => {
       await ip('client', 'neigh flush dev eth1') // a new link counts when it has heard a request
       for (const address of ADDRESSES)
         assert.equal((await lab.client.exec(['curl', '-sfm', '2', `http://${address}`])).code, 0, address)
-      const metrics = await Promise.all(lab.plan.nodes.map(({ name }) => metricsOf(name)))
+      const metrics = await Promise.all(lab.plan.nodes.map(({ name }) => metricsOf(lab.node(name))))
       const owners = [...metrics.join('').matchAll(/^metallb_speaker_announced.*node="(\w+)"/gm)].map(one => one[1])
       assert.deepEqual([owners.length, [...new Set(owners)]], [ADDRESSES.length, nodes])
     })
@@ -47,9 +42,7 @@ describe('nodes without the subnet', { skip: whyNoLab() ?? false }, () => {
 
   test('the only node on the network announces all addresses, and explain says why', async () => {
     await servedBy('node1')
-    const access = ['--kubeconfig', join(lab.dir, 'users', 'admin.kubeconfig'), '--insecure-skip-speaker-tls-verify']
-    const explain = [programFile('metallbctl'), 'explain', 'service', 'default/a', '-o', 'json', ...access]
-    const { stdout } = await lab.node(1).exec([process.execPath, ...explain])
+    const { stdout } = await metallbctlOnNode(lab, ['explain', 'service', 'default/a', '-o', 'json'])
     assert.match(stdout, /node node2 has no working link in 198\.51\.100\.0\/24/)
   })
 
@@ -64,10 +57,10 @@ describe('nodes without the subnet', { skip: whyNoLab() ?? false }, () => {
     await lab.apply(serviceYaml('a', 'web', 'externalTrafficPolicy: Local'))
     await eventually(async () => {
       assert.match((await lab.kubectl(['get', 'events'])).stdout, /Warning +ownerOffNetwork.*node node1 announces/)
-      assert.match(await metricsOf('node1'), /^metallb_speaker_services_off_network 1$/m)
+      assert.match(await metricsOf(lab.node('node1')), /^metallb_speaker_services_off_network 1$/m)
     })
     await ip('switch', 'link set dmz-node1 up')
     await servedBy('node1', 'node2')
-    assert.match(await metricsOf('node1'), /^metallb_speaker_services_off_network 0$/m)
+    assert.match(await metricsOf(lab.node('node1')), /^metallb_speaker_services_off_network 0$/m)
   })
 })

@@ -4,9 +4,8 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { services } from '../../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, measureFailover, Probe, startLab, waitFor } from '../../src/lab/index.ts'
-import { arp, whyNoLab } from '../framework/lab/harness.ts'
+import { addressOf, arp, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
 import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 import type { RequestStatistics } from './neighbor-requests.ts'
 
@@ -22,18 +21,11 @@ describe('a graceful restart of the owner', { skip }, () => {
   before(async () => {
     lab = await startLab({ name: 'takeover' })
     await lab.apply(DEMO_MANIFEST + SIX)
-    address = await addressOf('web')
+    address = await addressOf(lab, 'web')
     await allAreActive()
-    owner = await ownerOf(address)
+    owner = await waitForOwner(lab, address)
   })
   after(() => lab?.close())
-
-  const addressOf = (name: string) =>
-    waitFor(async () => {
-      const { status } = await lab.kube.get(services, { namespace: 'default', name })
-      return status?.loadBalancer?.ingress?.[0]?.ip
-    }, `an address of ${name}`)
-  const ownerOf = (ip: string) => waitFor(() => lab.owner(ip), `an owner of ${ip}`)
 
   /** A speaker is ready before it has its addresses. ARP hides that: the interim owner names the owner's MAC. */
   function allAreActive() {
@@ -106,8 +98,8 @@ describe('a graceful restart of the owner', { skip }, () => {
     ['NDP', 'six'],
   ] as const)
     test(`each of 1,000 ${protocol} requests per second gets exactly one reply`, async () => {
-      const ip = await addressOf(service)
-      const from = await ownerOf(ip)
+      const ip = await addressOf(lab, service)
+      const from = await waitForOwner(lab, ip)
       const stop = await requestDuring(ip, () => lab.stopSpeaker(from))
       const back = await requestDuring(ip, () => lab.restartSpeaker(from))
       await allAreActive()

@@ -1,5 +1,6 @@
-/** Commands for a lab or cluster. Those on a machine reject if they fail, which `Host.exec` does not. */
-import { inside, must } from '../../../src/lab/index.ts'
+/** Commands for a lab or cluster. Unlike `Host.exec`, they reject if they fail, unless they say otherwise. */
+import { join } from 'node:path'
+import { type Host, inside, type Lab, must, type Output, programFile, run } from '../../../src/lab/index.ts'
 
 /** The bundle of the command line tool, which users run. */
 export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
@@ -16,4 +17,31 @@ export function sh({ netns }: Machine, script: string): Promise<string> {
 /** Each setting is like `net.ipv4.ip_forward=1`. */
 export async function sysctl({ netns }: Machine, ...settings: string[]): Promise<void> {
   await must([...inside(netns), 'sysctl', '-qw', ...settings])
+}
+
+/** Runs kubectl in a lab, and returns its output. */
+export function kubectl({ kubeconfig }: Lab, ...args: string[]): Promise<string> {
+  return must(['kubectl', ...args], { env: { KUBECONFIG: kubeconfig } })
+}
+
+/** `text` has both outputs. */
+type Result = Output & { readonly text: string }
+const withText = (output: Output): Result => ({ ...output, text: output.stdout + output.stderr })
+
+/** Runs on this machine, which reaches the API server of the lab but no node. It may fail. */
+export async function metallbctl({ kubeconfig }: Pick<Lab, 'kubeconfig'>, args: string[], input = ''): Promise<Result> {
+  const argv = [process.execPath, programFile('metallbctl'), ...args, '--kubeconfig', kubeconfig]
+  return withText(await run(argv, { input }))
+}
+
+/** Runs on node1, which reaches the speakers directly. It may fail. */
+export async function metallbctlOnNode(lab: Lab, args: string[]): Promise<Result> {
+  const access = ['--kubeconfig', join(lab.dir, 'users', 'admin.kubeconfig'), '--insecure-skip-speaker-tls-verify']
+  return withText(await lab.node(1).exec([process.execPath, programFile('metallbctl'), ...args, ...access]))
+}
+
+/** The metrics of the speaker or controller on this machine of a lab. Empty if it does not answer. */
+export async function metricsOf(host: Host): Promise<string> {
+  const token = 'Authorization: Bearer admin-token'
+  return (await host.exec(['curl', '-sk', '-H', token, 'https://127.0.0.1:9120/metrics'])).stdout
 }

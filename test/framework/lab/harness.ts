@@ -1,6 +1,8 @@
 /** Helpers for tests in a lab: skip conditions, and clients that send requests to Services. */
+import { services } from '../../../src/api/index.ts'
 import { DEMO_MANIFEST, type Host, type Lab, nodeCommand, Probe, waitFor } from '../../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
+import { kubectl } from './commands.ts'
 
 const TOOLS = ['ip', 'nft', 'nsenter', 'setpriv', 'unshare', 'arping', 'tcpdump', 'kubectl', 'curl']
 
@@ -15,14 +17,25 @@ export { layer2Yaml, POOL_SIX, podYaml, serviceYaml } from '../workloads/index.t
 export async function serveDemo(lab: Lab): Promise<{ address: string; owner: string }> {
   await lab.apply(DEMO_MANIFEST)
   const address = await addressOf(lab)
-  return { address, owner: await waitFor(() => lab.owner(address), 'an owner') }
+  return { address, owner: await waitForOwner(lab, address) }
 }
 
-/** Waits until the demo's Service has an address. */
-export function addressOf(lab: Lab): Promise<string> {
-  const path = 'jsonpath={.status.loadBalancer.ingress[0].ip}'
-  const read = async () => (await lab.kubectl(['get', 'service', 'web', '-o', path])).stdout.trim() || undefined
-  return waitFor(read, 'an address')
+/** Waits until the Service has this many addresses, or more. */
+export function addressesOf(lab: Lab, name: string, count = 1): Promise<string[]> {
+  return waitFor(async () => {
+    const { status } = await lab.kube.get(services, { namespace: 'default', name })
+    const addresses = (status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip!)
+    return addresses.length >= count && addresses
+  }, `an address of ${name}`)
+}
+
+/** Waits for the first address of the Service, by default that of the demo. */
+export async function addressOf(lab: Lab, name = 'web'): Promise<string> {
+  return (await addressesOf(lab, name))[0]!
+}
+
+export function waitForOwner(lab: Lab, address: string): Promise<string> {
+  return waitFor(() => lab.owner(address), `a node to answer for ${address}`)
 }
 
 /** The response of a back end. */
@@ -60,7 +73,5 @@ export async function arp(host: Host, address: string): Promise<string[]> {
 }
 
 export async function podsReady(lab: Lab, names: readonly string[]): Promise<void> {
-  const args = ['wait', '--for=condition=Ready', '--timeout=100s', ...names.map(name => `pod/${name}`)]
-  const { code, stderr } = await lab.kubectl(args)
-  if (code !== 0) throw new Error(`pods did not get ready: ${stderr}`)
+  await kubectl(lab, 'wait', '--for=condition=Ready', '--timeout=100s', ...names.map(name => `pod/${name}`))
 }
