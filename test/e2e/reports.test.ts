@@ -35,7 +35,7 @@ describe('events and commands', { skip }, () => {
 
   before(async () => {
     lab = await startLab({ name: 'extold', notReadyAfterMs: 1000, speakerFlags: ['--hold-down=15s'] })
-    await lab.apply(DEMO_MANIFEST + MORE)
+    await lab.apply(`${DEMO_MANIFEST}---${MORE}`)
     address = await addressOf(lab)
     await waitForOwner(lab, address)
   })
