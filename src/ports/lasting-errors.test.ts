@@ -61,7 +61,8 @@ test('an error that has not occurred for ten minutes is new', () => {
 
 const denied = (name: string) => `services "${name}" is forbidden: User "c" cannot update resource "services/status"`
 const API_ERRORS: [string, (service: string) => KubeError, lines: number][] = [
-  ['an unreachable API server', () => new KubeError('NETWORK', 'connect ECONNREFUSED'), 29],
+  ['an unreachable API server', service => new KubeError('NETWORK', `PUT /${service}: connect ECONNREFUSED`), 29],
+  ['an API server that fails in three ways', service => new KubeError('NETWORK', `PUT /: cause ${service}`), 3 * 29],
   ['a missing permission', service => new KubeError('FORBIDDEN', denied(service)), 29],
   ['an invalid object', () => new KubeError('INVALID', 'no'), 3 * 29],
 ]

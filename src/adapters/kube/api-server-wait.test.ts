@@ -24,7 +24,10 @@ test('a missing answer of the API server is logged after 2 s, and when it answer
   await clock.advanceAsync(100)
   assert.deepEqual(logged(), ['https://192.0.2.1:6443 waiting for the API server'])
   await clock.advanceAsync(55_000, 100)
-  assert.equal(logged().length, 1)
+  assert.deepEqual(
+    log.lines.map(({ fields }) => (fields.error as Error).message),
+    ['no answer within 2000 ms', 'no answer within 4000 ms'],
+  )
   there = true
   await clock.advanceAsync(10_000, 100)
   assert.equal(await answer, 'answer')
