@@ -64,6 +64,14 @@ export interface AddressClaims {
   whoHas(address: Address, on: string): Promise<readonly Mac[]>
 }
 
+export interface GratuitousRepetitions {
+  /**
+   * Sends one more gratuitous announcement for these addresses of the table, after all other frames. Call it every
+   * second, also without addresses: what still waits for the limit of frames is dropped when the calls end.
+   */
+  repeat(addresses: readonly Address[] | 'all'): void
+}
+
 export interface AddressScans {
   /** Sends one request for each address on the interface with this index. Resolves with those without an answer. */
   findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]>

@@ -2,7 +2,13 @@
 
 import type { ServiceResource } from '../../api/index.ts'
 import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
-import { ConflictWatch, Layer2Protocol, OutageRule, UnansweredAddresses } from '../../control/speaker/announce/index.ts'
+import {
+  ConflictWatch,
+  Layer2Protocol,
+  OutageRule,
+  Repetitions,
+  UnansweredAddresses,
+} from '../../control/speaker/announce/index.ts'
 import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { type Informer, isAlone, type Membership, type Task } from '../../ports/index.ts'
@@ -65,9 +71,11 @@ export function composeLayer2(
       log,
     }),
   })
+  const repetitions = new Repetitions({ layer2, responder, membership, lifecycle, services, watches, clock })
   const conflicts = new ConflictWatch({
     node,
     layer2,
+    repetitions,
     membership,
     lifecycle,
     watches,
@@ -85,5 +93,5 @@ export function composeLayer2(
     stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
     ready: () => true,
   }
-  return { layer2, tasks: [conflicts, outage], release }
+  return { layer2, tasks: [repetitions, conflicts, outage], release }
 }

@@ -109,6 +109,43 @@ test('at most 9 frames in a second while a link flaps and another host claims an
   assert.equal(peakRate(sent), 9)
 })
 
+/** Asks for late repetitions every second, as the main thread does. */
+function repeatAll({ responder, run }: ReturnType<typeof aResponder>, fromMs: number, untilMs: number): void {
+  for (let now = fromMs; now < untilMs; now += 1000) {
+    responder.repeat('all', now)
+    run(now, now + 1000)
+  }
+}
+
+test('late repetitions of 1,000 addresses take turns, keep to the limit, and delay no first announcement', () => {
+  const owner = aResponder()
+  const { responder, sent, run } = owner
+  responder.change(claims(1000), [], 0)
+  repeatAll(owner, 0, 240_000)
+  assert.equal(new Set(sent.slice(0, 1000).map(({ ip }) => ip)).size, 1000)
+  repeatAll(owner, 240_000, 260_000)
+  const before = sent.length
+  repeatAll(owner, 260_000, 360_000)
+  const late = sent.slice(before)
+  assert.deepEqual([peakRate(sent), peakRate(late), new Set(late.map(({ ip }) => ip)).size], [9, 5, late.length])
+  responder.change(claims(1001).slice(1000), [], 360_000)
+  run(360_000, 360_001)
+  assert.equal(sent[before + late.length]?.ip, '192.168.5.232')
+})
+
+test('late repetitions end for an address that is given up, and for all when they are no longer asked for', () => {
+  const owner = aResponder()
+  const { responder, sent, run } = owner
+  responder.change(claims(30), [], 0)
+  run(0, 60_000)
+  sent.length = 0
+  repeatAll(owner, 60_000, 61_000)
+  responder.change([], [vip(5)], 61_000)
+  run(61_000, 120_000)
+  const hosts = sent.map(({ ip }) => Number(ip.split('.')[3]))
+  assert.deepEqual(hosts, [0, 1, 2, 3, 4, 6, 7, 8, 9, 10])
+})
+
 const NODES = { '192.168.1.2': '02:42:ac:11:00:02' as Mac, '192.168.1.3': '02:42:ac:11:00:03' as Mac }
 
 function takeOver(count: number, heard?: Set<string>, limitsGratuitous = true) {

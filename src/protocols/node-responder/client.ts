@@ -8,6 +8,7 @@ import {
   type ArpProbes,
   type Clock,
   type ConflictProbes,
+  type GratuitousRepetitions,
   type Interfaces,
   type Layer2Responder,
   type Logger,
@@ -85,7 +86,16 @@ class Deferred {
 }
 
 export class ResponderClient
-  implements Layer2Responder, AddressClaims, AddressScans, ArpProbes, ConflictProbes, RequestCounts, Interfaces, Task
+  implements
+    Layer2Responder,
+    AddressClaims,
+    AddressScans,
+    ArpProbes,
+    ConflictProbes,
+    GratuitousRepetitions,
+    RequestCounts,
+    Interfaces,
+    Task
 {
   readonly name = 'layer2 responder'
   readonly #options: ResponderClientOptions
@@ -165,6 +175,10 @@ export class ResponderClient
 
   reannounce(address: Address): void {
     this.#thread.post({ kind: 'reannounce', key: keyOf(address) })
+  }
+
+  repeat(addresses: readonly Address[] | 'all'): void {
+    this.#thread.post({ kind: 'repeat', keys: addresses === 'all' ? addresses : addresses.map(keyOf) })
   }
 
   /** Queries again if nobody answers: a frame may be lost. */

@@ -135,6 +135,9 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
         if (isIPv4(message.key)) this.#arp.reannounce(message.key, now)
         else this.#ndp.reannounce(message.key, now)
         break
+      case 'repeat':
+        this.#repeat(message.keys, now)
+        break
       case 'query':
         if (isIPv4(message.key)) this.#arp.query(message.interface, message.key)
         else this.#ndp.query(message.interface, message.key)
@@ -235,6 +238,11 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#arp.change(ipv4, removed.filter(isIPv4), now)
     this.#ndp.change(ipv6, removed.filter(isIPv6), now)
     this.#noteFailures()
+  }
+
+  #repeat(keys: readonly Key[] | 'all', now: number): void {
+    this.#arp.repeat(keys === 'all' ? keys : keys.filter(isIPv4), now)
+    this.#ndp.repeat(keys === 'all' ? keys : keys.filter(isIPv6), now)
   }
 
   #release(now: number): void {

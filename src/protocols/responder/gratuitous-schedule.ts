@@ -97,6 +97,12 @@ export class GratuitousSchedule<K> {
     this.#isNextKnown = false
   }
 
+  /** Whether the pair is announced, and the time of its last round has passed. */
+  isPastRounds(link: number, key: K, nowMs: number): boolean {
+    const pair = this.#pairs.get(link)?.get(key)
+    return pair !== undefined && nowMs - pair.startMs > ROUNDS_MS.at(-1)!
+  }
+
   /** Whether a packet of some pair's first round waits. `take` returns these before all others. */
   get hasFirstAnnouncement(): boolean {
     for (let frame = 0; frame < this.#refresh.length; frame++) if (this.#queues[frame]!.first !== undefined) return true

@@ -126,6 +126,15 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
+  /** See `GratuitousRepetitions`. An interim owner repeats nothing. */
+  repeat(keys: readonly K[] | 'all', nowMs: number): void {
+    const wanted = keys === 'all' ? [...this.#addresses.keys()] : keys
+    for (const index of this.#open.keys()) {
+      const own = wanted.filter(key => this.takeovers.previousMac(index, this.#addresses.get(key)) === undefined)
+      this.#outbox.repeat(index, own, nowMs)
+    }
+  }
+
   /**
    * Sends an ARP or NDP request for the address on the interface, as soon as another frame may be sent. Each answer is
    * reported as `found`.

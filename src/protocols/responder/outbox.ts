@@ -5,6 +5,7 @@
 import type { Random } from '../../ports/index.ts'
 import { FrameLimit } from './frame-limit.ts'
 import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'
+import { LateRepetitions } from './late-repetitions.ts'
 
 /** Frames that gratuitous packets leave for messages to other speakers during a takeover. */
 const SPARE = 2
@@ -32,6 +33,7 @@ export interface OutboxOptions {
 
 interface Port<K> {
   readonly schedule: GratuitousSchedule<K>
+  readonly late: LateRepetitions<K>
   readonly limit: FrameLimit
   readonly repetitions: FrameLimit
   /** The packet that the kernel had no room for, and when to try it again. */
@@ -62,15 +64,20 @@ export class Outbox<K> {
     this.#ports.get(link)?.schedule.restart(link, nowMs, key)
   }
 
+  /** Announces the addresses once more, when nothing else is due. Those still in their rounds are left out. */
+  repeat(link: number, keys: readonly K[], nowMs: number): void {
+    this.#ports.get(link)?.late.request(keys, nowMs)
+  }
+
   removeInterface(link: number): void {
     this.#ports.delete(link)
   }
 
   /** The next gratuitous packet that may be sent now. Call `count` if it was sent. */
   take(nowMs: number, isTakingOver: boolean): Due<K> | undefined {
-    for (const port of this.#ports.values()) {
+    for (const [link, port] of this.#ports) {
       if (this.#freeAt(port, isTakingOver) > nowMs) continue
-      const due = takeFrom(port, nowMs)
+      const due = takeFrom(port, nowMs) ?? this.#takeLate(link, port, nowMs, isTakingOver)
       if (due !== undefined) return due
     }
     return undefined
@@ -82,6 +89,7 @@ export class Outbox<K> {
     for (const port of this.#ports.values()) {
       const dueAt = port.retry?.atMs ?? port.schedule.nextAt()
       if (dueAt !== undefined) next = Math.min(next ?? Infinity, Math.max(dueAt, this.#freeAt(port, isTakingOver)))
+      if (!port.late.isEmpty) next = Math.min(next ?? Infinity, this.#lateFreeAt(port, isTakingOver))
     }
     return next
   }
@@ -123,12 +131,27 @@ export class Outbox<K> {
     return schedule.hasFirstAnnouncement ? allowedAt : Math.max(allowedAt, repetitions.freeAt())
   }
 
+  /** Late repetitions use half of the limit at most, so that the next takeover or query does not wait for them. */
+  #lateFreeAt(port: Port<K>, isTakingOver: boolean): number {
+    const { limitsGratuitous, framesPerSecond } = this.#options
+    const allowedAt = limitsGratuitous ? port.limit.freeAt(Math.floor(framesPerSecond / 2)) : 0
+    return Math.max(0, allowedAt, this.#freeAt(port, isTakingOver))
+  }
+
+  #takeLate(link: number, port: Port<K>, nowMs: number, isTakingOver: boolean): Due<K> | undefined {
+    if (port.late.isEmpty || this.#lateFreeAt(port, isTakingOver) > nowMs) return undefined
+    const due = port.late.take(nowMs, key => port.schedule.isPastRounds(link, key, nowMs))
+    if (due !== undefined) port.repetitions.count(nowMs)
+    return due
+  }
+
   #port(link: number): Port<K> {
     const known = this.#ports.get(link)
     if (known !== undefined) return known
     const { frames, refreshMs, framesPerSecond, random } = this.#options
     const port = {
       schedule: new GratuitousSchedule<K>(refreshMs, random, frames),
+      late: new LateRepetitions<K>(link, frames),
       limit: new FrameLimit(framesPerSecond),
       repetitions: new FrameLimit(REPETITIONS.frames, REPETITIONS.windowMs),
     }

@@ -27,6 +27,8 @@ let watch: ConflictWatch
 /** How often all speakers were asked to announce again. */
 let requests: number
 let isBehind: boolean
+/** The Services whose late repetitions have begun. */
+let repeated: unknown[]
 
 beforeEach(() => {
   const kube = new FakeKube()
@@ -37,6 +39,7 @@ beforeEach(() => {
   metrics = new FakeMetrics()
   log = new FakeLog()
   requests = 0
+  repeated = []
   isBehind = false
   layer2 = new Layer2Protocol({
     node: 'node-a',
@@ -47,6 +50,7 @@ beforeEach(() => {
     node: 'node-a',
     layer2,
     claims,
+    repetitions: { begin: service => void repeated.push(service) },
     services: kube.informer(services),
     recorder,
     metrics,
@@ -95,6 +99,7 @@ test('a lasting conflict is reported once a minute with the number of claims, fo
   assert.equal(recorder.events.length, 1)
   clock.advance(1)
   assert.deepEqual([recorder.events.length, detected()], [2, 8])
+  assert.deepEqual(repeated, ['default/web'], 'only the first answer is repeated')
   clock.advance(REPEAT_MS)
   assert.deepEqual([recorder.events.length, clock.armed], [2, 0], 'it ends when the claims stop')
   hear()

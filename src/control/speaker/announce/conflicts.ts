@@ -19,11 +19,13 @@ import {
 } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 import type { Layer2Protocol } from './layer2.ts'
+import type { Repetitions } from './repetitions.ts'
 
 export interface ConflictWatchOptions {
   readonly node: string
   readonly layer2: Layer2Protocol
   readonly claims: AddressClaims
+  readonly repetitions: Pick<Repetitions, 'begin'>
   /** Tells whether a MAC belongs to another speaker. */
   readonly membership?: SpeakerLookup & Partial<Members>
   readonly lifecycle?: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
@@ -56,6 +58,7 @@ interface Conflict {
   timer: Timer
   /** The claim came from another speaker, and this one kept the address for longer than a takeover lasts. */
   isContested?: boolean
+  isAnswered?: boolean
 }
 
 /**
@@ -195,7 +198,16 @@ export class ConflictWatch implements Task {
     conflict.claim = { ...claim, count: 0 }
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
     if (speaker === undefined) this.#report(claim)
-    this.#options.claims.reannounce(parseAddress(claim.ip)!)
+    this.#answer(conflict)
+  }
+
+  /** Only the first answer is repeated. In a lasting conflict, each repetition would move the clients once more. */
+  #answer(conflict: Conflict): void {
+    const { claims, repetitions } = this.#options
+    const { ip } = conflict.claim
+    claims.reannounce(parseAddress(ip)!)
+    if (!conflict.isAnswered) for (const service of this.#holders.get(ip)!.keys()) repetitions.begin(service)
+    conflict.isAnswered = true
   }
 
   #report({ ip, mac, interface: name, count }: AddressClaim): void {

@@ -19,6 +19,7 @@ async function watching() {
     ...setup,
     node: 'node-a',
     claims,
+    repetitions: { begin: () => {} },
     services: setup.kube.informer(services),
     membership: {},
     lifecycle: { onAnnounceAgain: listener => requests.add(listener), send: () => {} },

@@ -18,6 +18,11 @@ export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'rec
   readonly isBehind: boolean
   /** Its records of owners may be outdated, and nothing else keeps it from answering. */
   readonly mayTakeUnanswered: boolean
+  /**
+   * Whether the others agree with it about its addresses. `sure`: it reaches most of them, and its watches are current.
+   * `changing`: it starts, stops, returns or lacks its address.
+   */
+  readonly certainty: 'sure' | 'unsure' | 'changing'
   /** Interfaces on which nothing is announced for now. */
   readonly pausedLinks: readonly string[]
   /** Which BGP routes are held back. */
@@ -37,6 +42,7 @@ export const STARTING: Conduct = {
   awaitsRelease: false,
   isBehind: false,
   mayTakeUnanswered: false,
+  certainty: 'changing',
   pausedLinks: [],
   heldRoutes: 'none',
   staleness: undefined,
@@ -59,6 +65,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
     awaitsRelease: state.releaseUntilMs !== undefined,
     isBehind,
     mayTakeUnanswered: isBehind && (name === 'Active' || name === 'Isolated(API)'),
+    certainty: certaintyOf(state, name),
     pausedLinks: [...state.paused.keys()],
     heldRoutes: heldRoutesOf(state, facts),
     staleness,
@@ -80,6 +87,12 @@ function nameOf(state: State, isolation: Isolation): SpeakerStateName {
   if (isolation.fromPeers || isolation.fromMajority) return 'Isolated(peers)'
   if (isolation.fromApi) return 'Isolated(API)'
   return state.holdDown.at === 'held' ? 'Held' : 'Active'
+}
+
+function certaintyOf({ contact, api }: State, name: SpeakerStateName): Conduct['certainty'] {
+  if (name === 'Isolated(peers)' || name === 'Isolated(API)') return 'unsure'
+  if (name !== 'Active' && name !== 'Held') return 'changing'
+  return contact.at === 'connected' && api.at === 'current' ? 'sure' : 'unsure'
 }
 
 /** Nothing is taken from a session that has lasted, since this may be the last node. */

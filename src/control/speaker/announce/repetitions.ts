@@ -1,0 +1,166 @@
+/**
+ * A client that misses all gratuitous packets of a takeover stays with the former node until its cache expires, which
+ * takes hours on some routers. The fault that caused the takeover, such as a failed switch, can hide those packets too.
+ * So the owner repeats them for two minutes.
+ */
+import type { ServiceResource } from '../../../api/kubernetes/index.ts'
+import { objectKey } from '../../../core/object.ts'
+import type {
+  Clock,
+  GratuitousRepetitions,
+  Informer,
+  MemberEvent,
+  Members,
+  SpeakerPresence,
+  Task,
+  Watches,
+} from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
+import type { Layer2Protocol } from './layer2.ts'
+
+export interface RepetitionsOptions {
+  readonly layer2: Pick<Layer2Protocol, 'addressesOf' | 'isInterimOwner' | 'onChange' | 'onAnnouncedElsewhere'>
+  readonly responder: GratuitousRepetitions
+  readonly membership: Members & SpeakerPresence
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain'>
+  readonly services: Pick<Informer<ServiceResource>, 'subscribe'>
+  readonly watches: Pick<Watches, 'roundTrip'>
+  readonly clock: Clock
+}
+
+/** Milliseconds after a takeover or a conflict. The responder's own rounds end at 4.4 s. */
+const SERIES_MS = [7000, 11_000, 16_000, 24_000, 36_000, 54_000, 80_000, 120_000]
+/** The responder gets some time to send the last repetition. */
+const SERIES_END_MS = 130_000
+/**
+ * Upstream needs 5 to 8 s to notice that a speaker is silent, and then announces all its addresses for 4.4 s. No client
+ * is to wait longer here. So in this time after a loss, all addresses are repeated at every tick, and also by a speaker
+ * that is not sure: it may be the last one, or the API server may have been on the lost node.
+ */
+const AFTER_LOSS = { fromMs: 2000, untilMs: 13_000 }
+const TICK_MS = 1000
+/** After a tick that is this late, the speaker has stood still for so long that others may have its addresses. */
+const STALL_MS = 400
+
+/** In place of a Service. */
+const ALL = Symbol('all Services')
+
+interface Series {
+  readonly startMs: number
+  repeatedMs: number
+}
+
+export class Repetitions implements Task {
+  readonly name = 'repetitions of gratuitous packets'
+  readonly #options: RepetitionsOptions
+  readonly #alarm: Alarm
+  readonly #series = new Map<string | typeof ALL, Series>()
+  /** Services whose clients use another node. */
+  readonly #elsewhere = new Set<string>()
+  /** By node, when its speaker fell silent. */
+  readonly #lostMs = new Map<string, number>()
+  #tickMs = 0
+  #isVerifying = false
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: RepetitionsOptions) {
+    this.#options = options
+    this.#alarm = new Alarm(options.clock, () => this.#tick())
+  }
+
+  start(): void {
+    const { layer2, membership, lifecycle, services } = this.#options
+    this.#subscriptions = [
+      layer2.onAnnouncedElsewhere(service => this.#elsewhere.add(service)),
+      layer2.onChange(service => this.#followService(service)),
+      services.subscribe(({ kind, object }) => {
+        if (kind === 'deleted') this.#elsewhere.delete(objectKey(object.metadata))
+      }),
+      membership.subscribe(event => this.#followMember(event)),
+      lifecycle.onAnnounceAgain(() => this.begin(ALL)),
+    ]
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#alarm.set(undefined)
+  }
+
+  ready(): true {
+    return true
+  }
+
+  /** Clients of the Service may have learned the MAC of another host. */
+  begin(service: string | typeof ALL): void {
+    this.#series.set(service, { startMs: this.#options.clock.monotonic(), repeatedMs: -Infinity })
+    if (!this.#alarm.armed) this.#scheduleTick()
+  }
+
+  /** The clients of an interim owner move only when it becomes the real owner. */
+  #followService(service: string): void {
+    const { layer2 } = this.#options
+    if (layer2.addressesOf(service).length === 0) this.#series.delete(service)
+    else if (!layer2.isInterimOwner(service) && this.#elsewhere.delete(service)) this.begin(service)
+  }
+
+  /** A node that is cut off announces the addresses of the others, which do not hear that. Then it may die. */
+  #followMember({ kind, node }: MemberEvent): void {
+    const { membership, clock } = this.#options
+    if (kind === 'NodeJoin') this.#lostMs.delete(node)
+    if (kind !== 'NodeLeave' || membership.presenceOf(node) !== 'silent') return
+    this.#lostMs.set(node, clock.monotonic())
+    this.begin(ALL)
+  }
+
+  #tick(): void {
+    const nowMs = this.#options.clock.monotonic()
+    for (const [node, ms] of this.#lostMs) if (nowMs - ms > AFTER_LOSS.untilMs) this.#lostMs.delete(node)
+    for (const [service, { startMs }] of this.#series) if (nowMs - startMs > SERIES_END_MS) this.#series.delete(service)
+    if (nowMs - this.#tickMs < STALL_MS) this.#repeat(nowMs)
+    if (this.#series.size > 0) this.#scheduleTick()
+  }
+
+  #scheduleTick(): void {
+    this.#tickMs = this.#options.clock.monotonic() + TICK_MS
+    this.#alarm.set(this.#tickMs)
+  }
+
+  /** A repetition that is due while the speaker is not sure waits until it is. */
+  #repeat(nowMs: number): void {
+    const { responder, lifecycle } = this.#options
+    const { certainty } = lifecycle.conduct
+    const isAfterLoss = [...this.#lostMs.values()].some(ms => nowMs - ms >= AFTER_LOSS.fromMs)
+    if (isAfterLoss && certainty !== 'changing') {
+      this.#takeDue(nowMs)
+      responder.repeat('all')
+    } else if (certainty === 'sure') {
+      responder.repeat([])
+      if ([...this.#series.values()].some(series => isDue(series, nowMs))) void this.#verifyAndRepeat(nowMs)
+    }
+  }
+
+  /** A dead watch looks like a quiet one, so the API server has to answer first. */
+  async #verifyAndRepeat(startMs: number): Promise<void> {
+    const { layer2, responder, lifecycle, watches, clock } = this.#options
+    if (this.#isVerifying) return
+    this.#isVerifying = true
+    const isAnswered = await watches.roundTrip()
+    this.#isVerifying = false
+    const nowMs = clock.monotonic()
+    if (!isAnswered || nowMs - startMs > TICK_MS || lifecycle.conduct.certainty !== 'sure') return
+    const due = this.#takeDue(nowMs)
+    const services = due.filter(service => service !== ALL)
+    responder.repeat(due.includes(ALL) ? 'all' : services.flatMap(service => layer2.addressesOf(service)))
+  }
+
+  #takeDue(nowMs: number): (string | typeof ALL)[] {
+    const due = [...this.#series].filter(([, series]) => isDue(series, nowMs))
+    for (const [, series] of due) series.repeatedMs = nowMs
+    return due.map(([service]) => service)
+  }
+}
+
+function isDue({ startMs, repeatedMs }: Series, nowMs: number): boolean {
+  return SERIES_MS.some(ms => repeatedMs < startMs + ms && startMs + ms <= nowMs)
+}

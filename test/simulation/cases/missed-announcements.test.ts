@@ -1,0 +1,122 @@
+/** Clients that miss the first gratuitous packets of a takeover. Their cache lasts for a minute here. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { peakRate } from '../../../src/testing/peak-rate.ts'
+import { isToAll } from '../network/segment.ts'
+import { servicePlan } from '../setup.ts'
+import { Trial } from './trial.ts'
+
+const services = Array.from({ length: 12 }, (_, i) => servicePlan(i, i % 2 === 0 ? 'arp' : 'ndp'))
+
+/** From now on, when the node sends a frame to all hosts. */
+function broadcastsOf(trial: Trial, node: string): number[] {
+  const times: number[] = []
+  const startMs = trial.world.now
+  trial.world.segment.attach(`listener of ${node}`, frame => {
+    if (frame.from === node && isToAll(frame)) times.push(trial.world.now - startMs)
+  })
+  return times
+}
+
+const usesOnly = (trial: Trial, nodes: readonly string[]) => trial.used.every(node => nodes.includes(node!))
+
+for (const [nodes, kind, apiNode] of [
+  [3, 'reboot', undefined],
+  [3, 'reboot', 'node1'],
+  [3, 'node-hangs', undefined],
+  [2, 'reboot', undefined],
+] as const)
+  test(`a client that is cut off for up to 12 s follows a ${kind} of one of ${nodes} nodes, API on ${apiNode}`, async () => {
+    for (const ms of [7000, 9500, 12_000]) {
+      const trial = await Trial.start(nodes, { services, apiNode })
+      trial.fault(kind, ['node1'])
+      await trial.during(ms, 'partition', ['client'], trial.nodes)
+      await trial.within(1100, () => usesOnly(trial, trial.except('node1')))
+    }
+  })
+
+for (const kind of ['reboot', 'node-drained'] as const)
+  test(`a client that is cut off for 30 s follows a ${kind} within 8 s`, async () => {
+    const trial = await Trial.start(3, { services })
+    trial.fault(kind, ['node1'])
+    await trial.during(30_000, 'partition', ['client'], trial.nodes)
+    await trial.within(8000, () => usesOnly(trial, trial.except('node1')))
+  })
+
+for (const nodes of [2, 3])
+  test(`one of ${nodes} nodes is cut off from the others for 2 s and then dies: clients follow in 2 s`, async () => {
+    const trial = await Trial.start(nodes, { services })
+    trial.fault('partition', ['node1'], trial.except('node1'))
+    await trial.world.run(2000)
+    trial.fault('reboot', ['node1'])
+    await trial.within(2000, () => usesOnly(trial, trial.except('node1')))
+  })
+
+test('the intervals grow, and the repetitions end after two minutes', async () => {
+  const trial = await Trial.start(3, { services })
+  const times = broadcastsOf(trial, 'node2')
+  trial.fault('node-drained', ['node1'])
+  await trial.world.run(200_000)
+  const seconds = new Set(times.filter(ms => ms > 5000).map(ms => Math.floor(ms / 1000)))
+  assert.deepEqual([...seconds], [7, 11, 16, 24, 36, 54, 80, 120])
+})
+
+test('a new owner repeats nothing while its watches are behind, and makes up for it afterwards', async () => {
+  const trial = await Trial.start(3, { services })
+  trial.fault('reboot', ['node1'])
+  const reconnect = trial.fault('api-unreachable', ['node2'])
+  await trial.world.run(14_500)
+  const times = broadcastsOf(trial, 'node2')
+  await trial.expectNoMove(42_000)
+  assert.deepEqual(times, [])
+  reconnect()
+  await trial.within(10_000, () => times.length > 0)
+})
+
+test('in a lasting partition the larger side keeps the clients, and two equal sides do not fight for them', async () => {
+  for (const [nodes, small] of [
+    [3, ['node1']],
+    [4, ['node1', 'node2']],
+  ] as const) {
+    const trial = await Trial.start(nodes, { services })
+    trial.fault('partition', small, trial.except(...small))
+    await trial.world.run(26_000)
+    const used = trial.used.join()
+    const times = broadcastsOf(trial, 'node1')
+    await trial.throughout(30_000, () => trial.used.join() === used)
+    assert.deepEqual(times, [])
+    if (nodes === 3) assert.ok(usesOnly(trial, trial.except(...small)))
+  }
+})
+
+test('a speaker that wakes does not repeat the addresses that it has lost meanwhile', async () => {
+  const trial = await Trial.start(4, { services })
+  trial.fault('reboot', ['node1'])
+  await trial.world.run(14_500)
+  const thaw = trial.fault('speaker-frozen', ['node2'])
+  trial.fault('node-excluded', ['node2'])
+  await trial.world.run(12_000)
+  thaw()
+  await trial.throughout(3000, () => !trial.used.includes('node2'))
+})
+
+test('an interim owner repeats nothing', async () => {
+  const trial = await Trial.start(2, { services: [servicePlan(0)] })
+  const [owner] = trial.owners
+  const [other] = trial.except(owner!)
+  trial.fault('speaker-frozen', [owner!])
+  await trial.world.run(2000)
+  const times = broadcastsOf(trial, other!)
+  await trial.world.run(20_000)
+  assert.deepEqual(times, [])
+})
+
+test('with a limit of frames, the repetitions keep to it and reach every address', async () => {
+  const trial = await Trial.start(3, { flags: ['--arp-frames-per-second=9'] })
+  await trial.world.run(10_000)
+  const times = broadcastsOf(trial, 'node2')
+  trial.fault('reboot', ['node1'])
+  await trial.during(20_000, 'partition', ['client'], trial.nodes)
+  await trial.within(10_000, () => usesOnly(trial, trial.except('node1')))
+  assert.ok(peakRate(times.map(atMs => ({ atMs }))) <= 9)
+})
