@@ -294,7 +294,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     on: 'ServiceL2Status',
     type: 'label',
     value: '`true`',
-    help: 'The node answers in place of an absent speaker, whose node still gets the traffic.',
+    help: 'The node answers in place of an absent speaker, or is cut off from the others. It is not recorded as owner.',
     guide: 'high-availability.md#no-fail-back',
   },
   {

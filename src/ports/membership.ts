@@ -87,6 +87,8 @@ export interface PeerFacts {
    * and memberlist loses and finds the nodes one by one. `reach` may still be `most`.
    */
   readonly hasUnconfirmedLoss: boolean
+  /** It misses more than one speaker. */
+  readonly missesSeveral: boolean
   /** It reaches exactly one other speaker. */
   readonly isPair: boolean
   readonly isAnotherActive: boolean

@@ -30,6 +30,7 @@ export function composeParts(platform: SpeakerPlatform) {
     interfaces: responder,
     watches: platform.informers,
     hasLostAddress: () => bindAddress?.isMissing ?? false,
+    hasLostCarrier: () => bindAddress?.lacksCarrier ?? false,
     hasLostRouters: () => bgpSide.bgp.hasLostRouters(),
     holdDownMs: readDuration(flags, 'hold-down'),
     clock,

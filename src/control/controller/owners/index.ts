@@ -131,7 +131,7 @@ export class OwnerRecorder implements Task {
   }
 }
 
-/** Undefined while several nodes announce the Service, and while clients still use the node of an absent speaker. */
+/** Undefined while several nodes announce the Service, and while the only one says that clients use another node. */
 function soleOwner([first, ...others]: readonly ServiceL2StatusResource[]): string | undefined {
   if (others.length > 0 || first?.metadata.labels?.[INTERIM_OWNER_LABEL] !== undefined) return undefined
   return first?.status?.node

@@ -157,6 +157,9 @@ export class Layer2Protocol implements AnnounceProtocol {
     const subscriptions = [takeovers, outage, unanswered].map(one => one?.subscribe(listener))
     subscriptions.push(
       lifecycle?.subscribe(['pausedLinks'], listener),
+      lifecycle?.subscribe(['isCutOff'], () => {
+        for (const service of this.#announced.keys()) this.#listeners.notify(service)
+      }),
       this.#options.responder.onPreviousOwnerLost?.(node => {
         for (const service of takeovers?.previousOwnerLost(node) ?? []) this.#listeners.notify(service)
       }),
@@ -203,6 +206,11 @@ export class Layer2Protocol implements AnnounceProtocol {
    */
   isInterimOwner(service: string): boolean {
     return this.#options.takeovers?.previousMacsOf(service) !== undefined
+  }
+
+  /** Whether clients probably use another node, so that this one must not be recorded as the owner. */
+  isTemporaryOwner(service: string): boolean {
+    return this.isInterimOwner(service) || this.#options.lifecycle?.conduct.isCutOff === true
   }
 
   /** Addresses the Service is announced with. */

@@ -3,13 +3,15 @@ import type { Reason } from '../../../core/reason.ts'
 import type { Standing } from '../../../ports/index.ts'
 import type { SpeakerStateName } from '../../../speaker-api/index.ts'
 import { DURATIONS } from './durations.ts'
-import { type Isolation, isolationOf, stalenessOf } from './isolation.ts'
+import { type Isolation, isCutOff, isolationOf, stalenessOf } from './isolation.ts'
 import type { Facts, State } from './state.ts'
 import { isRejoining } from './step.ts'
 
 export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'reclaims'> {
   readonly name: SpeakerStateName
   readonly isolation: Isolation
+  /** What it takes over, the other speakers probably still have. */
+  readonly isCutOff: boolean
   /** It announces nothing yet, because others are starting too. */
   readonly waitsForOthers: boolean
   /** Interim owners may still be releasing its addresses. */
@@ -34,6 +36,7 @@ export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'rec
 
 export const STARTING: Conduct = {
   name: 'Starting',
+  isCutOff: false,
   waitsForOthers: false,
   isolation: { fromPeers: false, fromMajority: undefined, fromApi: false, fromAddress: false },
   isColdStart: false,
@@ -58,6 +61,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
   return {
     name,
     isolation,
+    isCutOff: isCutOff(facts),
     waitsForOthers: phase.at === 'cold start',
     isColdStart: state.isColdStart,
     verifiedMs: state.verifiedMs,

@@ -28,6 +28,14 @@ export function isolatesLink({ reach, hasUnconfirmedLoss }: Facts, { carrier }: 
   return !carrier && (reach !== 'most' || hasUnconfirmedLoss)
 }
 
+/**
+ * Whether the speakers that this one misses have probably lost it, and serve the clients. Of two speakers, one that has
+ * its link takes the other for dead.
+ */
+export function isCutOff({ reach, missesSeveral, hasLostCarrier }: Facts): boolean {
+  return hasLostCarrier || (reach !== 'most' && missesSeveral)
+}
+
 /** While it reaches most speakers, the fault is that of the routers. */
 export function isolatesRouters({ reach, hasLostRouters }: Facts): boolean {
   return hasLostRouters && reach !== 'most'

@@ -32,6 +32,7 @@ export interface LifecycleOptions {
   readonly interfaces: Interfaces
   readonly watches: Watches
   readonly hasLostAddress?: () => boolean
+  readonly hasLostCarrier?: () => boolean
   readonly hasLostRouters?: () => boolean
   /** Default 0: a node that returns takes its addresses back at once. */
   readonly holdDownMs?: number
@@ -128,6 +129,7 @@ export class Lifecycle implements Task {
       interfaces,
       watches,
       hasLostAddress,
+      hasLostCarrier,
       hasLostRouters,
       holdDownMs = 0,
       clock,
@@ -141,6 +143,7 @@ export class Lifecycle implements Task {
       joined: membership.joined,
       links: interfaces.current(),
       hasLostAddress: hasLostAddress?.() ?? false,
+      hasLostCarrier: hasLostCarrier?.() ?? false,
       areWatchesBehind: watches.isBehind(),
       hasLostRouters: hasLostRouters?.() ?? false,
       failsCheck: this.#hasSeenKubeProxy && reports.get(node)?.forwarding === 'failed',

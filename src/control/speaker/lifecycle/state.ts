@@ -11,6 +11,8 @@ export interface Facts extends PeerFacts {
   readonly links: readonly Pick<NetworkInterface, 'name' | 'carrier' | 'isSilent'>[]
   /** The node lacks the address at which the other speakers know it. */
   readonly hasLostAddress: boolean
+  /** The link to the other speakers has no carrier. */
+  readonly hasLostCarrier: boolean
   readonly areWatchesBehind: boolean
   /** The node has BGP peers but no session. */
   readonly hasLostRouters: boolean

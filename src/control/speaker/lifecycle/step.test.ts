@@ -15,6 +15,7 @@ const HEALTHY: Facts = {
   minority: undefined,
   links: [],
   hasLostAddress: false,
+  hasLostCarrier: false,
   areWatchesBehind: false,
   hasLostRouters: false,
   failsCheck: false,

@@ -65,6 +65,11 @@ export class BindAddressWatch implements Task {
     return this.#isViewFrozen && !this.#recovery.armed
   }
 
+  /** Of the interface that has the address, or last had it. */
+  get lacksCarrier(): boolean {
+    return this.#options.interfaces.current().some(({ name, carrier }) => name === this.#interface && !carrier)
+  }
+
   start(): void {
     const { interfaces, pods } = this.#options
     this.#followInterfaces()
@@ -84,14 +89,13 @@ export class BindAddressWatch implements Task {
   }
 
   #followInterfaces(): void {
-    const { address, interfaces, membership, watches, clock } = this.#options
+    const { address, membership, watches, clock } = this.#options
     const holder = this.#interfaceWith(address)
     this.#interface = holder?.name ?? this.#interface
     if (this.#interface === undefined) return
     this.#lastObserved = holder?.carrier ? undefined : (this.#lastObserved ?? membership.observations())
     // Network managers remove addresses with the carrier. On a direct cable that means that the other node is dead.
-    const lacksCarrier = interfaces.current().some(({ name, carrier }) => name === this.#interface && !carrier)
-    if (holder === undefined && !lacksCarrier) this.#lose()
+    if (holder === undefined && !this.lacksCarrier) this.#lose()
     else if (this.#isViewFrozen && !this.#recovery.armed) {
       this.#recovery.set(clock.monotonic() + SEARCH_MS)
       watches.reconnect() // their next attempt may be many seconds away

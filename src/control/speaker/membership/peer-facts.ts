@@ -8,6 +8,7 @@ export const ALONE: PeerFacts = {
   reach: 'most',
   hasFoundAll: true,
   hasUnconfirmedLoss: false,
+  missesSeveral: false,
   isPair: false,
   isAnotherActive: false,
   isAnotherStarting: false,
@@ -46,6 +47,7 @@ export function peerFactsOf(
       ![...statuses.values()].some(isMissed) &&
       unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
     hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
+    missesSeveral: missed.size > 1,
     isPair: reached.length === 1,
     isAnotherActive: members.size > 1,
     isAnotherStarting: [...statuses.values()].includes('joining'),

@@ -6,7 +6,7 @@ import type { StatusKind } from './controller.ts'
 export interface Layer2Announcements {
   /** Names of the interfaces, sorted. Undefined if the Service is not announced. */
   announcedOn(service: string): readonly string[] | 'all' | undefined
-  isInterimOwner(service: string): boolean
+  isTemporaryOwner(service: string): boolean
   onChange(listener: (service: string) => void): () => void
 }
 
@@ -18,7 +18,7 @@ export function layer2Status(announcements: Layer2Announcements): StatusKind<{ i
     controller: 'Layer2StatusReconciler',
     noun: 'layer 2 status',
     exclusive: true,
-    isInterimOwner: service => announcements.isInterimOwner(service),
+    isInterimOwner: service => announcements.isTemporaryOwner(service),
     stateOf: service => {
       const interfaces = announcements.announcedOn(service)
       if (interfaces === undefined) return undefined

@@ -1,0 +1,30 @@
+/** With `--no-fail-back`, what is recorded while the only API server and the controller are on an isolated node. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Trial } from './trial.ts'
+
+const options = { noFailBack: true, apiNode: 'node1' }
+
+for (const [count, kind, side, without] of [
+  [2, 'link-down', ['node1'], []],
+  [3, 'link-down', ['node1'], []],
+  [3, 'link-down', ['node1'], ['heartbeats']],
+  [3, 'partition', ['node1'], []],
+  [5, 'partition', ['node1', 'node2'], []],
+] as const)
+  test(`${count} nodes have their addresses again after a ${kind} of ${side}, without [${without}]`, async () => {
+    const trial = await Trial.start(count, { ...options, without })
+    const before = trial.owners
+    await trial.during(15_000, kind, side, kind === 'partition' ? trial.except(...side) : undefined)
+    await trial.broadcast()
+    await trial.world.run(10_000)
+    assert.deepEqual(trial.owners, before)
+  })
+
+test('the survivor of two nodes is recorded', async () => {
+  const trial = await Trial.start(2, options)
+  await trial.during(15_000, 'reboot', ['node2'])
+  await trial.within(20_000, () => trial.stateOf('node2') === 'Active')
+  await trial.world.run(3000)
+  assert.deepEqual(new Set(trial.owners), new Set(['node1']))
+})
