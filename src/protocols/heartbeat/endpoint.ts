@@ -56,8 +56,8 @@ export class Endpoint {
 
   evidence(): ReadonlyMap<string, DirectEvidence> {
     const evidence = this.#peers.evidence()
-    for (const { node, address } of this.#peers.silent())
-      if (this.#kernels.answers(address)) evidence.set(node, { ...evidence.get(node)!, kernelAnswers: true })
+    for (const { node } of this.#peers.silent())
+      if (this.#kernels.answers(node)) evidence.set(node, { ...evidence.get(node)!, kernelAnswers: true })
     return evidence
   }
 

@@ -12,24 +12,47 @@ class Ring {
   speakerRuns = true
   kernelRuns = true
   losesEchoes = 0
+  /** The node name of the machine `a`. */
+  #name = 'a'
+  readonly #options: Partial<EndpointOptions>
+  #boots = 0n
   readonly #queue: (() => void)[] = []
   readonly #endpoints = new Map<string, Endpoint>()
 
   constructor(options: Partial<EndpointOptions> = {}) {
-    for (const [index, node] of NODES.entries()) {
-      const send = (data: Uint8Array, to: string) => {
-        const copy = data.slice()
-        if (this.#runs(to)) this.#queue.push(() => this.#endpoints.get(to)!.receive(copy, node, this.nowMs))
-      }
-      const sendEcho = (to: string) => {
-        this.echoRequests++
-        if (this.kernelRuns && this.losesEchoes-- <= 0) this.#queue.push(() => endpoint.receiveEchoReply(to))
-      }
-      const endpoint = new Endpoint({ node, boot: BigInt(index + 1), hmacs: [], send, sendEcho, ...options }, 0)
-      endpoint.discover(new Set(NODES.filter(other => other !== node)))
-      this.#endpoints.set(node, endpoint)
-    }
+    this.#options = options
+    for (const node of NODES) this.#boot(node, node)
     this.run(10_000)
+  }
+
+  /** The machine `a` starts with this node name. */
+  returnAs(name: string): void {
+    this.#name = name
+    this.speakerRuns = true
+    this.kernelRuns = true
+    this.#boot('a', name)
+    this.run(3000)
+  }
+
+  evidenceAtB(node: string) {
+    return this.#endpoints.get('b')!.evidence().get(node)
+  }
+
+  #boot(address: string, node: string): void {
+    const send = (data: Uint8Array, to: string) => {
+      const copy = data.slice()
+      if (this.#runs(to)) this.#queue.push(() => this.#endpoints.get(to)!.receive(copy, address, this.nowMs))
+    }
+    const sendEcho = (to: string) => {
+      this.echoRequests++
+      if (this.kernelRuns && this.losesEchoes-- <= 0) this.#queue.push(() => endpoint.receiveEchoReply(to))
+    }
+    const endpoint = new Endpoint(
+      { node, boot: ++this.#boots, hmacs: [], send, sendEcho, ...this.#options },
+      this.nowMs,
+    )
+    endpoint.discover(new Set(NODES.filter(other => other !== address)))
+    this.#endpoints.set(address, endpoint)
   }
 
   #runs(node: string): boolean {
@@ -43,7 +66,7 @@ class Ring {
       for (const deliver of this.#queue.splice(0)) deliver()
       for (const [node, endpoint] of this.#endpoints) {
         if (this.#runs(node) && endpoint.nextMs <= this.nowMs) endpoint.tick(this.nowMs)
-        const evidence = endpoint.evidence().get('a')
+        const evidence = endpoint.evidence().get(this.#name)
         if (evidence && evidence.state !== 'suspect') verdicts.add(evidence.kernelAnswers ? 'silent' : evidence.state)
       }
     }
@@ -100,6 +123,26 @@ test('a node that has rebooted stays dead until its speaker is back, and is chec
   ring.run(1000)
   ring.speakerRuns = false
   assert.deepEqual(ring.run(2000), ['alive', 'silent'])
+})
+
+test('a machine with a new node name is checked as a new one, and its old name is forgotten', () => {
+  const ring = new Ring()
+  ring.crash()
+  ring.run(1000)
+  ring.returnAs('renamed')
+  ring.speakerRuns = false
+  assert.deepEqual(ring.run(2000), ['alive', 'silent'])
+  ring.speakerRuns = true
+  ring.run(55_000)
+  assert.equal(ring.evidenceAtB('a'), undefined)
+})
+
+test('the kernel of a renamed machine does not answer for its old name', () => {
+  const ring = new Ring()
+  ring.speakerRuns = false
+  assert.deepEqual(ring.run(1000), ['alive', 'silent'])
+  ring.returnAs('renamed')
+  assert.deepEqual([ring.evidenceAtB('a')?.state, ring.evidenceAtB('a')?.kernelAnswers], ['dead', undefined])
 })
 
 for (const pattern of ['ring', 'mesh'])

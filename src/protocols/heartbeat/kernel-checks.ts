@@ -13,6 +13,7 @@ const LONG_STALL_MS = 5000
 const BACKLOG_MS = 100
 
 interface Check {
+  readonly address: string
   answers: boolean
   unanswered: number
   sentMs: number
@@ -26,7 +27,7 @@ export class KernelChecks {
   nextMs = Number.POSITIVE_INFINITY
   readonly #timing: Timing
   readonly #sendEcho: (address: string) => void
-  /** By address. */
+  /** By node: a machine that has got a new name has the address of a dead peer. */
   #checks = new Map<string, Check>()
   /** A peer that was last heard before this time may have rebooted since. */
   #observingSinceMs = Number.NEGATIVE_INFINITY
@@ -36,8 +37,8 @@ export class KernelChecks {
     this.#sendEcho = sendEcho
   }
 
-  answers(address: string): boolean {
-    return this.#checks.get(address)?.answers ?? false
+  answers(node: string): boolean {
+    return this.#checks.get(node)?.answers ?? false
   }
 
   /** Call it with the delay of each tick of the heartbeats. */
@@ -51,19 +52,21 @@ export class KernelChecks {
     this.#checks = new Map()
     this.nextMs = Number.POSITIVE_INFINITY
     for (const peer of silent) {
-      const check = before.get(peer.address) ?? { answers: false, unanswered: 0, sentMs: nowMs, nextMs: nowMs }
+      const { node, address } = peer
+      const check = before.get(node) ?? { address, answers: false, unanswered: 0, sentMs: nowMs, nextMs: nowMs }
       if (check.nextMs <= nowMs) this.#request(peer, check, nowMs)
-      this.#checks.set(peer.address, check)
+      this.#checks.set(node, check)
       this.nextMs = Math.min(this.nextMs, check.nextMs)
     }
   }
 
   receiveReply(address: string, peerCount: number): void {
-    const check = this.#checks.get(address)
-    if (check === undefined || check.nextMs === Number.POSITIVE_INFINITY) return
-    this.#setAnswers(check, true)
-    check.unanswered = 0
-    check.nextMs = check.sentMs + echoIntervalMs(peerCount, this.#timing)
+    for (const check of this.#checks.values()) {
+      if (check.address !== address || check.nextMs === Number.POSITIVE_INFINITY) continue
+      this.#setAnswers(check, true)
+      check.unanswered = 0
+      check.nextMs = check.sentMs + echoIntervalMs(peerCount, this.#timing)
+    }
   }
 
   #request(peer: Peer, check: Check, nowMs: number): void {

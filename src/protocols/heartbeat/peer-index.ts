@@ -10,6 +10,8 @@ export interface PeerIndex {
   readonly successorAddress: string | undefined
   /** The boot number at each address that was discovered or is that of a peer; 0 if it is not known. */
   readonly boots: ReadonlyMap<string, bigint>
+  /** Nodes whose address another one has used since. The machine has got a new name, or was replaced. */
+  readonly replaced: ReadonlySet<string>
   /** Addresses without a live peer. */
   readonly silent: readonly string[]
   /** Nodes whose heartbeats are missing, the most recent first. */
@@ -21,16 +23,25 @@ export function indexPeers(self: string, peers: readonly Peer[], discovered: Rea
   const ring = ringOf(self, namesOf(live))
   const boots = new Map<string, bigint>()
   for (const address of discovered) boots.set(address, 0n)
-  for (const { address, boot } of peers) boots.set(address, boot)
+  const latest = latestByAddress(peers)
+  for (const { address, boot } of latest.values()) boots.set(address, boot)
   const heard = new Set(live.map(({ address }) => address))
   const missing = peers.filter(({ isMissing, state }) => isMissing && state !== 'left')
   return {
     ring,
     successorAddress: live.find(({ node }) => node === ring.successor)?.address,
     boots,
+    replaced: new Set(namesOf(peers.filter(peer => latest.get(peer.address) !== peer))),
     silent: [...boots.keys()].filter(address => !heard.has(address)),
     missing: namesOf(missing.sort((a, b) => b.heardMs - a.heardMs)),
   }
+}
+
+function latestByAddress(peers: readonly Peer[]): Map<string, Peer> {
+  const latest = new Map<string, Peer>()
+  for (const peer of peers)
+    if (peer.presentMs >= (latest.get(peer.address)?.presentMs ?? -Infinity)) latest.set(peer.address, peer)
+  return latest
 }
 
 export function changesIndex(before: Peer | undefined, after: Peer): boolean {

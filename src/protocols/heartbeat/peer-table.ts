@@ -73,9 +73,10 @@ export class PeerTable {
     return this.#peers.size
   }
 
-  /** The peers whose heartbeats are overdue. */
+  /** The suspect and the dead peers, as long as their address is still theirs. */
   silent(): Peer[] {
-    return [...this.#watched.values()].filter(({ state }) => state === 'suspect' || state === 'dead')
+    const silent = [...this.#watched.values()].filter(({ state }) => state === 'suspect' || state === 'dead')
+    return silent.filter(({ node }) => !this.#index.replaced.has(node))
   }
 
   /** Increases with each change of the evidence. */
@@ -217,7 +218,8 @@ export class PeerTable {
   }
 
   #forget({ node, address, heardMs }: Peer, nowMs: number): void {
-    if (this.#discovered.has(address) || nowMs - heardMs < this.#options.timing.forgetAfterMs) return
+    if (nowMs - heardMs < this.#options.timing.forgetAfterMs) return
+    if (this.#discovered.has(address) && !this.#index.replaced.has(node)) return
     this.#peers.delete(node)
     this.#watched.delete(node)
     this.#cachedIndex = undefined

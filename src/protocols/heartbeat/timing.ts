@@ -7,7 +7,7 @@ export interface Timing {
   readonly suspectAfterMs: number
   /** After this silence it is dead. */
   readonly deadAfterMs: number
-  /** After this silence a dead or left peer is forgotten, unless its address is still discovered. */
+  /** After this silence a dead or left peer is forgotten, unless its address is still discovered and its own. */
   readonly forgetAfterMs: number
   /** A peer may pause for this time before its silence counts. Default 0. */
   readonly pauseMs?: number

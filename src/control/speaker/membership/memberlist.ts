@@ -321,8 +321,10 @@ function recordsOf(list: Memberlist): Records {
   const speakers = new Map<Mac, string>()
   for (const member of list.members()) {
     const { name, state, meta } = member
-    for (const mac of readMeta(meta).macs) speakers.set(mac, name)
-    if (state === 'left' || state === 'dead') gone.set(name, state)
+    const isGone = state === 'left' || state === 'dead'
+    // A machine that has got a new name has the MACs of a member that is gone.
+    for (const mac of readMeta(meta).macs) if (!isGone || !speakers.has(mac)) speakers.set(mac, name)
+    if (isGone) gone.set(name, state)
     else present.set(name, listedOf(member))
   }
   const addresses = new Set([...present.values()].map(({ address }) => address))
