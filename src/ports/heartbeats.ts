@@ -31,6 +31,8 @@ export interface DirectEvidence extends SpeakerStatus {
   readonly heardMs: number
   /** Other live nodes that do not receive its packets either. */
   readonly confirmedBy: readonly string[]
+  /** It is silent for so long that only `--failure-detection-time` keeps it, or has kept it, from being dead. */
+  readonly isOverdue?: true
   /** Its speaker is suspect or dead, but its kernel answers echo requests. */
   readonly kernelAnswers?: true
 }

@@ -20,8 +20,10 @@ export interface Members extends MemberEvents {
 export type Presence = 'heard' | 'left' | 'silent'
 
 export interface SpeakerPresence {
-  /** A speaker that is starting is heard, although it is no member yet. */
+  /** A speaker that is starting is heard, although it is no member yet. An overdue member is silent. */
   presenceOf(node: string): Presence
+  /** Called, also repeatedly, with a silent member for which `--failure-detection-time` has not passed yet. */
+  onOverdue?(listener: (node: string) => void): () => void
 }
 
 /** The health of all nodes. */

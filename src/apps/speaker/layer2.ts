@@ -7,6 +7,7 @@ import {
   Layer2Protocol,
   OutageRule,
   Repetitions,
+  ShortOutages,
   UnansweredAddresses,
 } from '../../control/speaker/announce/index.ts'
 import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
@@ -51,6 +52,8 @@ export function composeLayer2(
     clock,
     log,
   })
+  const detectionMs = readDuration(flags, 'failure-detection-time')
+  const shortOutages = new ShortOutages({ node, membership, lifecycle, detectionMs, recorder, clock, log })
   const layer2 = new Layer2Protocol({
     node,
     responder,
@@ -60,6 +63,7 @@ export function composeLayer2(
     membership,
     outage,
     lifecycle,
+    shortOutages: flags['keep-connections-port'] === 0 ? shortOutages : undefined,
     unanswered: new UnansweredAddresses({
       lifecycle,
       watches,

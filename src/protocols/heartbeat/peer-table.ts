@@ -9,6 +9,7 @@ import {
   isGone,
   limitsOf,
   nextCheckMs,
+  overdueAtMs,
   type Peer,
   requestMs,
   timingFor,
@@ -203,15 +204,18 @@ export class PeerTable {
         continue
       }
       const limits = limitsOf(peer, this.#blockedMs(nowMs), nowMs, timing)
-      const after = afterSilence(peer, nowMs, limits)
+      let after = afterSilence(peer, nowMs, limits)
+      if (nowMs >= overdueAtMs(after, limits, timing)) after = { ...after, isOverdue: true }
       if (after !== peer) this.#changed(peer, after, nowMs)
-      checkMs = Math.min(checkMs, Math.max(nowMs + 1, nextCheckMs(after, limits)))
+      checkMs = Math.min(checkMs, Math.max(nowMs + 1, nextCheckMs(after, limits)), overdueAtMs(after, limits, timing))
     }
     return checkMs
   }
 
   #changed(before: Peer, after: Peer, nowMs: number): void {
     if (after.state === 'suspect' && before.state === 'alive') this.#nextRequestMs = nowMs
+    // In the mesh all speakers notice the silence. A report of the node as missing would shorten their limits.
+    if (after.isOverdue && !before.isOverdue) this.#needsAlert = true
     if (after.isMissing && !before.isMissing)
       this.#reportDueMs = Math.max(nowMs, this.#reportedMs + this.#options.timing.intervalMs / 2)
     this.#replace(before, after)

@@ -40,6 +40,8 @@ export interface Peer extends SpeakerStatus {
   readonly state: 'alive' | 'suspect' | 'dead' | 'left'
   /** Silent for so long that this node reports it as missing to others. */
   readonly isMissing: boolean
+  /** As in `DirectEvidence`. */
+  readonly isOverdue?: true
   /** Absent: `mesh`. */
   readonly expected?: Expected
   /** The interval of its packets. */
@@ -153,6 +155,11 @@ export function afterSilence(peer: Peer, nowMs: number, { suspectMs, missingMs, 
   return silence >= suspectMs ? { ...peer, state: 'suspect', isMissing: silence >= missingMs } : peer
 }
 
+/** When the peer would be dead without `--failure-detection-time`. Infinite without that, and once it is overdue. */
+export function overdueAtMs({ isOverdue, heardMs }: Peer, { deadMs }: SilenceLimits, { pauseMs }: Timing): number {
+  return pauseMs && !isOverdue ? heardMs + deadMs - pauseMs : Number.POSITIVE_INFINITY
+}
+
 /** When the peer's silence would reach the next limit. */
 export function nextCheckMs(
   { state, isMissing, heardMs }: Peer,
@@ -166,6 +173,7 @@ export function nextCheckMs(
 export function changesEvidence(before: Peer | undefined, after: Peer): boolean {
   if (before === undefined) return true
   const same = before.state === after.state && before.joining === after.joining && before.address === after.address
+  if (before.isOverdue !== after.isOverdue) return true
   if (!same || before.held !== after.held || !sameReport(before.report, after.report)) return true
   return !sameNames(before.missing, after.missing) || !sameInterfaces(before, after)
 }

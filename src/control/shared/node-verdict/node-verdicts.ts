@@ -22,6 +22,8 @@ interface Watch {
   /** Monotonic milliseconds. */
   failingSinceMs?: number | undefined
   wasStopped: boolean
+  /** Of the last probe. */
+  verdict?: NodeVerdict | undefined
   timer?: Timer
 }
 
@@ -31,6 +33,10 @@ const INTERVAL_MS_PER_NODE = 5
 
 const HEARD: NodeVerdict = { code: 'serving', message: 'MetalLB runs on the node' }
 const NO_ADDRESS: NodeVerdict = { code: 'unproven', message: 'the node has no known address' }
+
+function tellLastVerdict({ listeners, verdict }: Watch, listener: VerdictListener): void {
+  if (verdict !== undefined && listeners.has(listener)) listener(verdict)
+}
 
 export class NodeVerdicts {
   readonly #nodes: OtherNodes
@@ -43,10 +49,11 @@ export class NodeVerdicts {
     this.#options = options
   }
 
-  /** The listener gets the verdict of each probe, until the returned function is called. */
+  /** The listener gets the verdict of the last probe and of each further one, until the returned function is called. */
   watch(node: string, listener: VerdictListener): () => void {
     const watch = this.#watches.get(node) ?? this.#begin(node)
     watch.listeners.add(listener)
+    if (watch.verdict !== undefined) this.#options.clock.after(0, () => tellLastVerdict(watch, listener))
     return () => {
       if (!watch.listeners.delete(listener) || watch.listeners.size > 0) return
       watch.timer?.cancel()
@@ -85,6 +92,7 @@ export class NodeVerdicts {
       watch.failingSinceMs = undefined
       watch.wasStopped = false
     }
+    watch.verdict = verdict
     watch.timer = clock.after(Math.max(0, nextMs - clock.monotonic()), () => void this.#repeat(node, watch))
     if (verdict !== undefined) for (const listener of watch.listeners) listener(verdict)
   }

@@ -12,6 +12,7 @@ import {
   type Timer,
 } from '../../../ports/index.ts'
 import { NodeVerdicts, type VerdictListener } from './node-verdicts.ts'
+import { watchOverdueNodes } from './overdue-nodes.ts'
 import { type Host, PROGRAMS, type ProbeOptions } from './probe.ts'
 
 export interface SpeakerNodesOptions extends ProbeOptions {
@@ -53,8 +54,9 @@ export class SpeakerNodes implements Task {
   }
 
   start(): void {
-    const { membership, nodes } = this.#options
+    const { membership, nodes, clock } = this.#options
     this.#subscriptions = [
+      watchOverdueNodes(membership, this.#verdicts, clock),
       membership.subscribe(({ kind, node }) => {
         if (kind === 'NodeJoin') this.#enqueue(node)
       }),

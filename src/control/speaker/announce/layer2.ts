@@ -26,6 +26,7 @@ import type { Lifecycle } from '../lifecycle/index.ts'
 import type { Takeovers } from '../takeover/index.ts'
 import type { OutageRule } from './outage.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { ShortOutages } from './short-outages.ts'
 import type { UnansweredAddresses } from './unanswered.ts'
 
 export interface Layer2Options {
@@ -44,6 +45,8 @@ export interface Layer2Options {
   readonly lifecycle?: Pick<Lifecycle, 'conduct' | 'subscribe'>
   /** Without it, a speaker trusts the records of owners also while it cannot read them. */
   readonly unanswered?: UnansweredAddresses
+  /** Absent if connections are kept. */
+  readonly shortOutages?: ShortOutages | undefined
 }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
@@ -75,6 +78,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   finish(state: ClusterState): void {
     this.#pause(this.#pausedAfterPass)
     this.#options.takeovers?.finish(state)
+    this.#options.shortOutages?.follow(state)
   }
 
   #pause(paused: ReadonlySet<string>): void {

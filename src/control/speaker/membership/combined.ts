@@ -53,6 +53,7 @@ export class CombinedMembership implements Membership, Task {
   readonly #options: CombinedOptions
   readonly #notifier: Notifier
   readonly #reunions = new Listeners<Reannouncers>()
+  readonly #overdue = new Listeners<string>()
   /** Who is to announce again. A read of the view may find that out, and must notify nobody. */
   readonly #reannouncers = new Set<Reannouncers>()
   readonly #unheard: UnheardSpeakers | undefined
@@ -132,9 +133,14 @@ export class CombinedMembership implements Membership, Task {
   }
 
   presenceOf(node: string): Presence {
-    const { members, statuses, expected } = this.#view.current()
+    const { members, statuses, expected, overdue } = this.#view.current()
+    if (overdue.has(node)) return 'silent'
     if (members.has(node) || statuses.get(node) === 'joining') return 'heard'
     return expected.has(node) ? 'left' : 'silent'
+  }
+
+  onOverdue(listener: (node: string) => void): () => void {
+    return this.#overdue.add(listener)
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {
@@ -301,6 +307,7 @@ export class CombinedMembership implements Membership, Task {
     this.#rejoinMissing(known)
     this.#unheard?.update(known)
     this.#relayedPings.update(view, known)
+    for (const node of view.overdue) this.#overdue.notify(node)
     for (const who of this.#reannouncers) this.#reunions.notify(who)
     this.#reannouncers.clear()
     this.#notifier.members(this.#view.takeChanges(), view)

@@ -41,6 +41,8 @@ export interface View extends MemberHealth {
   readonly statuses: ReadonlyMap<string, MemberStatus>
   /** Nodes that count in elections. */
   readonly members: ReadonlySet<string>
+  /** Members that are silent, and count until `--failure-detection-time` has passed and others confirm it. */
+  readonly overdue: ReadonlySet<string>
   readonly held: ReadonlySet<string>
   readonly absentSpeakers: ReadonlyMap<string, number>
   readonly pendingReturns: ReadonlyMap<string, number>
@@ -65,6 +67,7 @@ export function firstView(self: string): View {
     members: counted(statuses),
     interfaces: new Map(),
     reports: new Map(),
+    overdue: new Set(),
     held: new Set(),
     absentSpeakers: new Map(),
     pendingReturns: new Map(),
@@ -98,6 +101,7 @@ export function viewOf(known: Known, before: View): View {
     statuses,
     members,
     ...health,
+    overdue: new Set([...members].filter(node => direct.get(node)?.isOverdue && statuses.get(node) !== 'contradicted')),
     held: keepSet(before.held, ignoresHeldUntilMs === undefined ? heldOf(listed, direct) : new Set()),
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
     pendingReturns: pending,
