@@ -89,8 +89,9 @@ export interface PeerFacts {
    * and memberlist loses and finds the nodes one by one. `reach` may still be `most`.
    */
   readonly hasUnconfirmedLoss: boolean
-  /** It misses more than one speaker. */
-  readonly missesSeveral: boolean
+  /** How many other speakers it reaches, and how many it misses. */
+  readonly reached: number
+  readonly missed: number
   /** It reaches exactly one other speaker. */
   readonly isPair: boolean
   readonly isAnotherActive: boolean

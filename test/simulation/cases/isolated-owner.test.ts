@@ -21,10 +21,16 @@ for (const [count, kind, side, without] of [
     assert.deepEqual(trial.owners, before)
   })
 
-test('the survivor of two nodes is recorded', async () => {
-  const trial = await Trial.start(2, options)
-  await trial.during(15_000, 'reboot', ['node2'])
-  await trial.within(20_000, () => trial.stateOf('node2') === 'Active')
-  await trial.world.run(3000)
-  assert.deepEqual(new Set(trial.owners), new Set(['node1']))
-})
+for (const count of [2, 3])
+  test(`the last of ${count} nodes that fail one after another is recorded`, async () => {
+    const trial = await Trial.start(count, options)
+    const repairs = []
+    for (const node of trial.except('node1')) {
+      repairs.push(trial.fault('reboot', [node]))
+      await trial.world.run(10_000)
+    }
+    for (const repair of repairs) repair()
+    await trial.within(20_000, () => trial.nodes.every(node => trial.stateOf(node) === 'Active'))
+    await trial.world.run(3000)
+    assert.deepEqual(new Set(trial.owners), new Set(['node1']))
+  })

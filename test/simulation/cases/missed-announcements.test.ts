@@ -70,7 +70,7 @@ test('a new owner repeats nothing while its watches are behind, and makes up for
   await trial.expectNoMove(42_000)
   assert.deepEqual(times, [])
   reconnect()
-  await trial.within(10_000, () => times.length > 0)
+  await trial.within(15_000, () => times.length > 0)
 })
 
 test('in a lasting partition the larger side keeps the clients, and two equal sides do not fight for them', async () => {
@@ -86,6 +86,15 @@ test('in a lasting partition the larger side keeps the clients, and two equal si
     await trial.throughout(30_000, () => trial.used.join() === used)
     assert.deepEqual(times, [])
     if (nodes === 3) assert.ok(usesOnly(trial, trial.except(...small)))
+  }
+})
+
+test('of two nodes, one that only sends does not have the last word', async () => {
+  for (const seed of [1, 2, 3]) {
+    const trial = await Trial.start(2, { services, seed })
+    trial.fault('one-way-loss', ['node1', 'client'], ['node2'])
+    await trial.world.run(16_000)
+    await trial.throughout(10_000, () => usesOnly(trial, ['node1']))
   }
 })
 

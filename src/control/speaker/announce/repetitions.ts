@@ -36,12 +36,14 @@ const SERIES_END_MS = 130_000
 /**
  * Upstream needs 5 to 8 s to notice that a speaker is silent, and then announces all its addresses for 4.4 s. No client
  * is to wait longer here. So in this time after a loss, all addresses are repeated at every tick, and also by a speaker
- * that is not sure: it may be the last one, or the API server may have been on the lost node.
+ * that is not sure: it may be the last of two, or the API server may have been on the lost node.
  */
 const AFTER_LOSS = { fromMs: 2000, untilMs: 13_000 }
 const TICK_MS = 1000
 /** After a tick that is this late, the speaker has stood still for so long that others may have its addresses. */
 const STALL_MS = 400
+/** A speaker that wakes or returns finds the others one by one, so it has to be sure for this long. */
+const SURE_MS = 3000
 
 /** In place of a Service. */
 const ALL = Symbol('all Services')
@@ -61,6 +63,7 @@ export class Repetitions implements Task {
   /** By node, when its speaker fell silent. */
   readonly #lostMs = new Map<string, number>()
   #tickMs = 0
+  #doubtedMs = -Infinity
   #isVerifying = false
   #subscriptions: (() => void)[] = []
 
@@ -118,6 +121,7 @@ export class Repetitions implements Task {
     for (const [node, ms] of this.#lostMs) if (nowMs - ms > AFTER_LOSS.untilMs) this.#lostMs.delete(node)
     for (const [service, { startMs }] of this.#series) if (nowMs - startMs > SERIES_END_MS) this.#series.delete(service)
     if (nowMs - this.#tickMs < STALL_MS) this.#repeat(nowMs)
+    else this.#doubtedMs = nowMs
     if (this.#series.size > 0) this.#scheduleTick()
   }
 
@@ -129,12 +133,13 @@ export class Repetitions implements Task {
   /** A repetition that is due while the speaker is not sure waits until it is. */
   #repeat(nowMs: number): void {
     const { responder, lifecycle } = this.#options
-    const { certainty } = lifecycle.conduct
+    const { certainty, isCutOff } = lifecycle.conduct
     const isAfterLoss = [...this.#lostMs.values()].some(ms => nowMs - ms >= AFTER_LOSS.fromMs)
-    if (isAfterLoss && certainty !== 'changing') {
+    if (certainty !== 'sure') this.#doubtedMs = nowMs
+    if (isAfterLoss && certainty !== 'changing' && !isCutOff) {
       this.#takeDue(nowMs)
       responder.repeat('all')
-    } else if (certainty === 'sure') {
+    } else if (nowMs - this.#doubtedMs >= SURE_MS) {
       responder.repeat([])
       if ([...this.#series.values()].some(series => isDue(series, nowMs))) void this.#verifyAndRepeat(nowMs)
     }

@@ -3,14 +3,14 @@ import type { Reason } from '../../../core/reason.ts'
 import type { Standing } from '../../../ports/index.ts'
 import type { SpeakerStateName } from '../../../speaker-api/index.ts'
 import { DURATIONS } from './durations.ts'
-import { type Isolation, isCutOff, isolationOf, stalenessOf } from './isolation.ts'
+import { type Isolation, isolationOf, stalenessOf } from './isolation.ts'
 import type { Facts, State } from './state.ts'
 import { isRejoining } from './step.ts'
 
 export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'reclaims'> {
   readonly name: SpeakerStateName
   readonly isolation: Isolation
-  /** What it takes over, the other speakers probably still have. */
+  /** It has lost its link, or most speakers at once. They probably still have the addresses that it takes over. */
   readonly isCutOff: boolean
   /** It announces nothing yet, because others are starting too. */
   readonly waitsForOthers: boolean
@@ -61,7 +61,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
   return {
     name,
     isolation,
-    isCutOff: isCutOff(facts),
+    isCutOff: facts.hasLostCarrier || state.losses.isMinority,
     waitsForOthers: phase.at === 'cold start',
     isColdStart: state.isColdStart,
     verifiedMs: state.verifiedMs,

@@ -6,6 +6,8 @@ export const DURATIONS = {
   coldStart: SEARCH_MS,
   /** A node that is back looks for the others and for the API server. Both may be gone for good. */
   search: SEARCH_MS,
+  /** A node that is cut off has missed all the speakers behind the cut within this time of each other. */
+  oneLoss: 5000,
   /** Watches that are behind for this long have lost the API server. On a busy node they need seconds to open. */
   apiLost: 5000,
   /** Reopened watches mostly catch up in this time. It is the limit while an address may be without an owner. */
@@ -31,6 +33,8 @@ export const DURATIONS = {
   returning: 15_000,
   /** Before announcing again, a node finds the others one by one, and gives up their addresses. */
   announceAgain: 250,
+  /** The same while it misses speakers that it lost together with those that are back. They may be just behind. */
+  announceAgainWhileMissing: 750,
   /** Further changes postpone that no longer than this. */
   announceAgainAtLatest: 2000,
   /** No event says that watches have caught up or that a session is up, so a speaker that waits for this polls. */

@@ -1,7 +1,8 @@
 /** Whether this node is cut off, and from what. All other code only observes, or reads the result. */
 import type { Minority } from '../../../core/announcement/index.ts'
 import type { Reason } from '../../../core/reason.ts'
-import type { Facts, State } from './state.ts'
+import { DURATIONS } from './durations.ts'
+import type { Facts, Losses, State } from './state.ts'
 
 export interface Isolation {
   /** It has lost all other speakers, which take its addresses if they are alive. */
@@ -28,12 +29,12 @@ export function isolatesLink({ reach, hasUnconfirmedLoss }: Facts, { carrier }: 
   return !carrier && (reach !== 'most' || hasUnconfirmedLoss)
 }
 
-/**
- * Whether the speakers that this one misses have probably lost it, and serve the clients. Of two speakers, one that has
- * its link takes the other for dead.
- */
-export function isCutOff({ reach, missesSeveral, hasLostCarrier }: Facts): boolean {
-  return hasLostCarrier || (reach !== 'most' && missesSeveral)
+/** Speakers that fail one after another, each while this one is not in a minority, are really gone. */
+export function nextLosses({ losses }: State, { missed, reached, nowMs }: Facts): Losses {
+  const hasSettled = !losses.isMinority && nowMs - losses.sinceMs >= DURATIONS.oneLoss
+  const earlier = Math.min(missed, hasSettled ? losses.missed : losses.earlier)
+  const sinceMs = missed === losses.missed ? losses.sinceMs : nowMs
+  return { missed, sinceMs, earlier, isMinority: missed - earlier > reached + 1 }
 }
 
 /** While it reaches most speakers, the fault is that of the routers. */

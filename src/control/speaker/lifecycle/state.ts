@@ -53,6 +53,17 @@ export type Contact =
   | { readonly at: 'few' | 'none' }
   | { readonly at: 'rejoining'; readonly untilMs: number }
 
+/** The speakers that this one misses. */
+export interface Losses {
+  readonly missed: number
+  /** When that number last changed. */
+  readonly sinceMs: number
+  /** How many of them were gone before the last loss. */
+  readonly earlier: number
+  /** More than half of the speakers that were left went at once. */
+  readonly isMinority: boolean
+}
+
 export type Api = { readonly at: 'current' | 'lost' } | { readonly at: 'behind'; readonly sinceMs: number }
 
 export type Routers =
@@ -82,6 +93,7 @@ export interface State {
   /** It became active together with others, so nobody has answered for its addresses. */
   readonly isColdStart: boolean
   readonly contact: Contact
+  readonly losses: Losses
   /** Links on which it only listens, and until when at the latest. */
   readonly paused: ReadonlyMap<string, number>
   /** Until when it tells the others that its link is back, unless its watches catch up before. */
@@ -102,6 +114,7 @@ export const INITIAL: State = {
   phase: { at: 'joining' },
   isColdStart: false,
   contact: { at: 'connected' },
+  losses: { missed: 0, sinceMs: -Infinity, earlier: 0, isMinority: false },
   paused: new Map(),
   api: { at: 'current' },
   verifiedMs: -Infinity,

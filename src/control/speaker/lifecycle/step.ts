@@ -1,7 +1,7 @@
 /** The lifecycle of a speaker as a function: state, facts and input in, state and effects out. */
 import { DURATIONS } from './durations.ts'
 import { nextHoldDown } from './hold-down.ts'
-import { isolatesLink, isolatesRouters } from './isolation.ts'
+import { isolatesLink, isolatesRouters, nextLosses } from './isolation.ts'
 import type { Api, Contact, Effect, Facts, Input, Routers, State } from './state.ts'
 
 export function step(before: State, observed: Facts, input: Input): [State, Effect[]] {
@@ -19,6 +19,7 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   const state: State = {
     ...start,
     contact: nextContact(before, facts),
+    losses: nextLosses(before, facts),
     paused: nextPaused(before, facts),
     returningUntilMs: hasLinkBack ? facts.nowMs + DURATIONS.returning : stillReturning(before, facts),
     api: nextApi(before, facts),
@@ -151,16 +152,17 @@ function nextRouters({ routers }: State, facts: Facts): Routers {
 
 /** Turns a series of reasons into one announcement of this speaker, and at most one request to the others. */
 function nextReannouncement(
-  { reannouncement: waiting }: State,
-  { nowMs, hasFoundAll }: Facts,
+  { reannouncement: waiting, losses }: State,
+  { nowMs, hasFoundAll, missed }: Facts,
   input: Input,
 ): [State['reannouncement'], Effect[]] {
   const latestMs = waiting?.latestMs ?? nowMs + DURATIONS.announceAgainAtLatest
   const isForAll = input === 'reannounce all speakers' || waiting?.isForAll === true
   const isRequested = input.startsWith('reannounce')
   if (!isRequested && (waiting === undefined || nowMs < waiting.dueMs)) return [waiting, []]
+  const waitMs = missed > losses.earlier ? DURATIONS.announceAgainWhileMissing : DURATIONS.announceAgain
   // Until it has found all nodes, this speaker may still hold their addresses.
   if (nowMs < latestMs && (isRequested || !hasFoundAll))
-    return [{ dueMs: Math.min(nowMs + DURATIONS.announceAgain, latestMs), latestMs, isForAll }, []]
+    return [{ dueMs: Math.min(nowMs + waitMs, latestMs), latestMs, isForAll }, []]
   return [undefined, isForAll ? ['ask others to announce', 'announce again'] : ['announce again']]
 }
