@@ -26,7 +26,7 @@ for (const [nodes, kind, apiNode] of [
   [3, 'node-hangs', undefined],
   [2, 'reboot', undefined],
 ] as const)
-  test(`a client that is cut off for up to 12 s follows a ${kind} of one of ${nodes} nodes, API on ${apiNode}`, async () => {
+  test(`a client cut off for up to 12 s follows ${kind} of one of ${nodes} nodes${apiNode ? ', and API' : ''}`, async () => {
     for (const ms of [7000, 9500, 12_000]) {
       const trial = await Trial.start(nodes, { services, apiNode })
       trial.fault(kind, ['node1'])
@@ -43,11 +43,14 @@ for (const kind of ['reboot', 'node-drained'] as const)
     await trial.within(8000, () => usesOnly(trial, trial.except('node1')))
   })
 
-for (const nodes of [2, 3])
-  test(`one of ${nodes} nodes is cut off from the others for 2 s and then dies: clients follow in 2 s`, async () => {
+for (const [nodes, ms] of [
+  [2, 2000],
+  [3, 6000],
+] as const)
+  test(`one of ${nodes} nodes is cut off for ${ms} ms and then dies: clients follow within 2 s`, async () => {
     const trial = await Trial.start(nodes, { services })
     trial.fault('partition', ['node1'], trial.except('node1'))
-    await trial.world.run(2000)
+    await trial.world.run(ms)
     trial.fault('reboot', ['node1'])
     await trial.within(2000, () => usesOnly(trial, trial.except('node1')))
   })
@@ -73,7 +76,7 @@ test('a new owner repeats nothing while its watches are behind, and makes up for
   await trial.within(15_000, () => times.length > 0)
 })
 
-test('in a lasting partition the larger side keeps the clients, and two equal sides do not fight for them', async () => {
+test('in a lasting partition the larger side keeps the clients, and equal sides do not fight for them', async () => {
   for (const [nodes, small] of [
     [3, ['node1']],
     [4, ['node1', 'node2']],

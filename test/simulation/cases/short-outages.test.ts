@@ -67,6 +67,7 @@ for (const [count, node] of [
 for (const [name, ms, kind, change] of [
   ['the node is away for longer', 6000, 'link-down', {}],
   ['only its speaker pauses, and clients stay', 2000, 'speaker-frozen', {}],
+  ['connections are kept', 2000, 'link-down', { flags: ['--keep-connections-port=7948'] }],
   ['it has no layer 2 address', 2000, 'link-down', { services: [servicePlan(0, 'bgp')] }],
 ] as const)
   test(`there is no such event if ${name}`, async () => {

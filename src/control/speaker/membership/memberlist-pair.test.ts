@@ -45,7 +45,7 @@ async function pair() {
   assert.deepEqual([a.ready(), a.present().size], ['waiting to join the other speakers', 0])
   await Promise.all([a.start(), b.start()])
   await wait()
-  return { a, b, network, wait }
+  return { a, b, network, wait, speaker }
 }
 
 test('a speaker is known by its MAC, is not suspect while it answers, and is gone when it has left', async () => {
@@ -56,6 +56,19 @@ test('a speaker is known by its MAC, is not suspect while it answers, and is gon
   assert.deepEqual([a.speakers().get(mac), a.present().get(NAME)?.suspect], [NAME, false])
   await Promise.all([b.stop(), wait()])
   assert.deepEqual([a.present().has(NAME), a.gone().get(NAME)], [false, 'left'])
+})
+
+test('the MAC of a machine that changes its node name belongs to the speaker that runs', async () => {
+  const { a, b, wait, speaker } = await pair()
+  const mac = parseMac('02:00:00:00:00:02')!
+  let running = b
+  for (const name of ['renamed', NAME]) {
+    await Promise.all([running.stop(), wait()])
+    running = speaker(name, B)
+    running.setStatus({ ...STARTING, stable: false, macs: [mac] })
+    await Promise.all([running.start(), wait()])
+    assert.equal(a.speakers().get(mac), name)
+  }
 })
 
 test('no packet is refused during a key rotation, and afterwards the old key is', async () => {
