@@ -112,15 +112,17 @@ test('a speaker that wakes does not repeat the addresses that it has lost meanwh
   await trial.throughout(3000, () => !trial.used.includes('node2'))
 })
 
-test('an interim owner repeats nothing', async () => {
-  const trial = await Trial.start(2, { services: [servicePlan(0)] })
-  const [owner] = trial.owners
-  const [other] = trial.except(owner!)
-  trial.fault('speaker-frozen', [owner!])
+test('an interim owner repeats nothing, also after it has announced the MAC of the absent speaker', async () => {
+  const trial = await Trial.start(4, { services: [servicePlan(0)] })
+  const owner = trial.owners[0]!
+  trial.fault('speaker-frozen', [owner])
   await trial.world.run(2000)
-  const times = broadcastsOf(trial, other!)
+  const interim = trial.ownersAmong(trial.except(owner))[0]!
+  await trial.during(2000, 'speaker-frozen', trial.except(owner, interim).slice(0, 1))
+  await trial.world.run(7000)
+  const times = broadcastsOf(trial, interim)
   await trial.world.run(20_000)
-  assert.deepEqual(times, [])
+  assert.deepEqual([trial.count('announcedAgain') > 0, times], [true, []])
 })
 
 test('with a limit of frames, the repetitions keep to it and reach every address', async () => {
