@@ -72,7 +72,7 @@ test('a speaker lists status objects once, writes several at a time, and none af
   })
   const kind = layer2Status({
     announcedOn: () => 'all',
-    isInterimOwner: () => false,
+    isTemporaryOwner: () => false,
     onChange: listener => {
       for (const name of NAMES) listener(`default/${name}`)
       return () => {}

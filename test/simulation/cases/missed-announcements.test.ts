@@ -26,7 +26,7 @@ for (const [nodes, kind, apiNode] of [
   [3, 'node-hangs', undefined],
   [2, 'reboot', undefined],
 ] as const)
-  test(`a client cut off for up to 12 s follows ${kind} of one of ${nodes} nodes${apiNode ? ', and API' : ''}`, async () => {
+  test(`a client that misses 12 s follows ${kind} of one of ${nodes} nodes${apiNode ? ', and API' : ''}`, async () => {
     for (const ms of [7000, 9500, 12_000]) {
       const trial = await Trial.start(nodes, { services, apiNode })
       trial.fault(kind, ['node1'])

@@ -14,7 +14,7 @@ const SERVICE = 'shop/front'
 const owner: OwnerReference = { apiVersion: 'v1', kind: 'Pod', name: 'speaker-w1', uid: 'pod-w1' }
 
 class FakeAnnouncements implements Layer2Announcements {
-  isInterimOwner = () => false
+  isTemporaryOwner = () => false
   readonly #announced = new Map<string, readonly string[] | 'all'>()
   readonly #listeners = new Set<(service: string) => void>()
 
@@ -313,10 +313,10 @@ test('a node name that is too long for a label is shortened and gets a hash', ()
 test('the object of an interim owner has a label until the node becomes the owner', async () => {
   const { announcements, objects, announce } = bench()
   const labels = () => objects().map(({ metadata }) => metadata.labels?.['metallb.io/interim-owner'])
-  announcements.isInterimOwner = () => true
+  announcements.isTemporaryOwner = () => true
   await announce('all')
   assert.deepEqual(labels(), ['true'])
-  announcements.isInterimOwner = () => false
+  announcements.isTemporaryOwner = () => false
   await announce('all')
   assert.deepEqual(labels(), [undefined])
 })
