@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { networkInterfaces } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
-import { systemClock } from '../../../adapters/system/clock.ts'
+import { systemClock, timeoutSignal } from '../../../adapters/system/clock.ts'
 import { systemStreams } from '../../../adapters/system/tcp.ts'
 import { print } from '../../../adapters/system/terminal.ts'
 import { sourceFor } from '../../../adapters/system/udp.ts'
@@ -116,7 +116,7 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
   const signal =
     values.for === undefined
       ? end.signal
-      : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
+      : AbortSignal.any([end.signal, timeoutSignal(secondsOf('for', values.for) * 1000)])
   const say = (text: string) => print(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
   const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
   const { changes, unknown } = await watchService(live, key, { say, next, passive: values.passive })

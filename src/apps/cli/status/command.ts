@@ -1,5 +1,6 @@
 /** `metallbctl status`: whether everything works, and each problem with its cause. */
 import { setTimeout as pause } from 'node:timers/promises'
+import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/controls.ts'
 import { observe, statusOf } from '../../../inspect/status/index.ts'
@@ -87,7 +88,7 @@ async function repeat(values: Values, signal: AbortSignal, step: (result: Shown 
 
 /** @throws KubeError if the API server did not answer at the end */
 async function waitUntilSettled(values: Values): Promise<Shown> {
-  const timeout = AbortSignal.timeout(1000 * secondsOf('timeout', values.timeout))
+  const timeout = timeoutSignal(1000 * secondsOf('timeout', values.timeout))
   let said = ''
   const last = await repeat(values, timeout, result => {
     const reason = result instanceof KubeError ? result.message : obstacleIn(result)
