@@ -5,6 +5,7 @@ import { dir } from '../framework/kubernetes/cluster.ts'
 import { AUDIT_LOG } from '../framework/kubernetes/setup/components.ts'
 
 interface AuditEvent {
+  readonly stage: string
   readonly verb: string
   readonly requestURI: string
   readonly user: { readonly username: string }
@@ -16,19 +17,31 @@ const CREATED = 201
 const FORBIDDEN = 403
 
 /** The last line may be unfinished. */
-const lines = () =>
-  readFileSync(join(dir, 'node1', AUDIT_LOG), 'utf8')
+const lines = (server: string) =>
+  readFileSync(join(dir, server, AUDIT_LOG), 'utf8')
     .split('\n')
     .slice(0, -1)
 
-/** Knows the requests since it was made. */
+/** Knows the requests to one server since it was made. */
 export class Audit {
-  readonly #start = lines().length
+  readonly #server: string
+  readonly #start: number
+
+  constructor(server = 'node1') {
+    this.#server = server
+    this.#start = lines(server).length
+  }
 
   /** Texts such as `patch services/status`. */
   usedBy(account: string): Set<string> {
-    const own = this.#events().filter(({ user }) => user.username.endsWith(`:${account}`))
-    return new Set(own.flatMap(permissionsOf))
+    return new Set(this.#eventsOf(account).flatMap(permissionsOf))
+  }
+
+  /** The paths of the lists and watches that have begun, with their queries. */
+  readsOf(account: string): string[] {
+    return this.#eventsOf(account)
+      .filter(({ verb, stage }) => verb === 'list' || (verb === 'watch' && stage === 'ResponseStarted'))
+      .map(({ requestURI }) => requestURI)
   }
 
   denied(): string[] {
@@ -37,8 +50,12 @@ export class Audit {
       .map(({ user, verb, requestURI }) => `${user.username} ${verb} ${requestURI}`)
   }
 
+  #eventsOf(account: string): AuditEvent[] {
+    return this.#events().filter(({ user }) => user.username.endsWith(`:${account}`))
+  }
+
   #events(): AuditEvent[] {
-    return lines()
+    return lines(this.#server)
       .slice(this.#start)
       .map(line => JSON.parse(line))
   }

@@ -183,6 +183,18 @@ for (const [name, code, body, headers] of busy)
     assert.equal(api.requests.length, 9, 'until the time limit of the call')
   })
 
+test('Retry-After: 0 causes no busy loop', async t => {
+  const clock = new FakeClock()
+  const { api, client } = await open(t, { clock })
+  api.once('any', (_request, response) => answer(response, 429, 'x', { 'retry-after': '0' }))
+  api.once('any', (_request, response) => answer(response, 201, object))
+  const created = client.create(services, object)
+  while (clock.next === undefined || clock.next > 1_000) await new Promise(resolve => setImmediate(resolve))
+  assert.equal(clock.next, 1_000)
+  clock.advance(1_000)
+  assert.deepEqual(await created, object)
+})
+
 test('a call with a time limit ends in time', async t => {
   const clock = new FakeClock()
   const { api, client } = await open(t, { clock })

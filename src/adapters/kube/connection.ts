@@ -29,6 +29,8 @@ export interface ApiRequest {
   /** `request`: until the answer is complete. `open`: until its headers arrive. Default 30 s. */
   readonly timeoutMs?: number
   readonly signal?: AbortSignal
+  /** `open`: called if nothing checks the answer's connection any more. A watch then has to move. */
+  readonly onRetired?: Message['onRetired']
 }
 
 export type ApiAnswer = Answer
@@ -103,7 +105,7 @@ export class Connection {
     return this.#transport.test()
   }
 
-  /** Closes idle connections. The others close when their requests end. */
+  /** Closes idle connections. The others close when their requests have ended and their watches have moved. */
   close(): void {
     this.#transport.close()
   }
@@ -147,11 +149,11 @@ export class Connection {
 
   async #sendOnce<T extends Reply | Answer>(request: ApiRequest, exchange: Exchange<T>): Promise<T> {
     const identity = await this.access.identity()
-    const { method, body } = request
+    const { method, body, onRetired } = request
     const path = this.access.server.pathname.replace(/\/$/, '') + request.path
     const headers = Object.assign(headersOf(identity, this.#options.userAgent), contentHeaders(request))
     try {
-      const reply = await exchange(identity, { method, path, headers, body })
+      const reply = await exchange(identity, { method, path, headers, body, onRetired })
       this.#count(request, String(reply.status))
       this.#refusedCertificate = undefined
       return reply

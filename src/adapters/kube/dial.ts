@@ -1,8 +1,11 @@
 /** Opens a TLS connection to an address behind which some API servers may be dead. */
-import { isIP } from 'node:net'
+import { once } from 'node:events'
+import { isIP, type Socket } from 'node:net'
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
+import { unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { hostOf, TCP_KEEPALIVE_MS } from './carrier.ts'
+import { openTunnel } from './proxy.ts'
 
 /** Silence is counted in short waits, so that a pause of this process is not taken for one of the server. */
 export const TICK_MS = 50
@@ -14,8 +17,33 @@ const CONNECT_PAUSE_MS = 250
 const HANDSHAKE_PAUSE_MS = 2000
 const MAX_ATTEMPTS = 6
 
-/** The first attempt that ends decides. The server chooses HTTP/2 by ALPN. */
-export function connectTls(access: Access, identity: Identity, signal?: AbortSignal): Promise<TLSSocket> {
+/** The server chooses HTTP/2 by ALPN. */
+export async function connectTls(access: Access, identity: Identity, signal?: AbortSignal): Promise<TLSSocket> {
+  const { proxy } = access
+  const failure = new AbortController()
+  const giveUp = (message: string) => failure.abort(new Error(message))
+  const unneeded = () => giveUp('the connection is no longer needed')
+  const deadline = setTimeout(giveUp, CONNECT_MS, `no connection within ${CONNECT_MS} ms`)
+  signal?.addEventListener('abort', unneeded)
+  try {
+    if (proxy === undefined) return await connectDirectly(access, identity, failure.signal)
+    return await connectThrough(proxy, access, identity, failure.signal)
+  } finally {
+    clearTimeout(deadline)
+    signal?.removeEventListener('abort', unneeded)
+  }
+}
+
+async function connectThrough(proxy: URL, access: Access, identity: Identity, signal: AbortSignal): Promise<TLSSocket> {
+  const tunnel = await unlessAborted(openTunnel(proxy, addressOf(access.server), signal), signal)
+  const socket = open(access, identity, tunnel)
+  socket.on('error', () => {}) // later errors reach the reader, if there still is one
+  await unlessAborted(once(socket, 'secureConnect'), signal)
+  return socket
+}
+
+/** The first attempt that ends decides. */
+function connectDirectly(access: Access, identity: Identity, signal: AbortSignal): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const sockets: TLSSocket[] = []
     let waitedMs = 0
@@ -25,8 +53,7 @@ export function connectTls(access: Access, identity: Identity, signal?: AbortSig
       const pauseMs = sockets.every(({ connecting }) => connecting) ? CONNECT_PAUSE_MS : HANDSHAKE_PAUSE_MS
       if (waitedMs >= pauseMs && sockets.length < MAX_ATTEMPTS) attempt()
     }, TICK_MS)
-    const deadline = setTimeout(() => end(new Error(`no connection within ${CONNECT_MS} ms`)), CONNECT_MS)
-    signal?.addEventListener('abort', () => end(new Error('the connection is no longer needed')))
+    signal.addEventListener('abort', () => end(signal.reason))
 
     function attempt(): void {
       const socket = open(access, identity)
@@ -38,7 +65,6 @@ export function connectTls(access: Access, identity: Identity, signal?: AbortSig
 
     function end(result: TLSSocket | Error): void {
       clearInterval(ticks)
-      clearTimeout(deadline)
       for (const socket of sockets.splice(0)) if (socket !== result) socket.destroy()
       if (result instanceof Error) reject(result)
       else resolve(result)
@@ -46,10 +72,14 @@ export function connectTls(access: Access, identity: Identity, signal?: AbortSig
   })
 }
 
-function open({ server, tls }: Access, { cert, key }: Identity): TLSSocket {
-  const host = hostOf(server)
+function addressOf(server: URL): { host: string; port: number } {
+  return { host: hostOf(server), port: Number(server.port || 443) }
+}
+
+function open({ server, tls }: Access, { cert, key }: Identity, tunnel?: Socket): TLSSocket {
+  const { host, port } = addressOf(server)
   const servername = tls.servername ?? (isIP(host) === 0 ? host : undefined)
-  const target = { host, port: Number(server.port || 443), servername, ALPNProtocols: ['h2', 'http/1.1'] }
+  const target = { host, port, socket: tunnel, servername, ALPNProtocols: ['h2', 'http/1.1'] }
   const socket = connect({ ...(tls as ConnectionOptions), cert, key, ...target })
   socket.setNoDelay(true)
   socket.setKeepAlive(true, TCP_KEEPALIVE_MS)

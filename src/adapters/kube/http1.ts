@@ -1,28 +1,43 @@
-/** HTTP/1.1 for plain HTTP and proxies: one connection per running request, reused afterwards. */
+/** HTTP/1.1 for plain HTTP and servers without HTTP/2: one connection per running request, reused afterwards. */
 import type { Agent, ClientRequest, IncomingMessage } from 'node:http'
 import type { RequestOptions } from 'node:https'
 import { http, https } from '../system/node-http.ts'
 import { endOnAbort, type RequestSignal } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { readText } from './body.ts'
-import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
+import {
+  type Answer,
+  type Carrier,
+  hostOf,
+  type Message,
+  type Reply,
+  RetirementListeners,
+  TCP_KEEPALIVE_MS,
+} from './carrier.ts'
 
 export class Http1Connections implements Carrier {
   readonly usable = true
+  readonly #access: Access
   readonly #agent: Agent
   readonly #target: RequestOptions
   readonly #request: typeof https.request
+  readonly #watches = new RetirementListeners()
 
-  constructor({ server, tls }: Access, { cert, key }: Identity, agent: Agent) {
+  constructor(access: Access, { cert, key }: Identity, agent: Agent) {
+    const { server } = access
+    this.#access = access
     this.#agent = agent
-    this.#target = { ...tls, cert, key, host: hostOf(server), port: server.port, agent } as RequestOptions
+    this.#target = { cert, key, host: hostOf(server), port: server.port, agent }
     this.#request = server.protocol === 'https:' ? https.request : http.request
   }
 
-  async send({ method, path, headers, body }: Message, signal: RequestSignal): Promise<Reply> {
+  async send(message: Message, signal: RequestSignal): Promise<Reply> {
+    const { method, path, headers, body } = message
     signal.throwIfAborted()
-    const outgoing = this.#request({ ...this.#target, method, path, headers })
+    const trust = this.#access.tls as RequestOptions // read each time, because the CA may change
+    const outgoing = this.#request({ ...trust, ...this.#target, method, path, headers })
     endOnAbort(outgoing, signal, error => outgoing.destroy(error))
+    this.#watches.add(outgoing, message)
     const answer = await exchange(outgoing, body)
     return { status: answer.statusCode ?? 0, headers: answer.headers, body: answer }
   }
@@ -32,8 +47,9 @@ export class Http1Connections implements Carrier {
     return { status, headers, text: await readText(body, maxBytes) }
   }
 
-  /** Closes idle connections, because they lead to the same server as the one that does not answer. */
+  /** Retires all connections: they may lead to the server that does not answer, and no ping can check that. */
   suspect(): void {
+    this.#watches.notify('replaced')
     for (const socket of Object.values(this.#agent.freeSockets).flatMap(list => list ?? [])) socket.destroy()
   }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { constants, createServer, type ServerHttp2Stream } from 'node:http2'
-import { type AddressInfo, connect, type Socket } from 'node:net'
+import { type AddressInfo, connect, createServer as createTcpServer, type Socket } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { requestAborter } from './abort.ts'
 import { Http2Connection } from './http2.ts'
@@ -65,3 +65,14 @@ for (const [how, caller] of [
       /too late/,
     )
   })
+
+test('a closed connection frees its socket, also if the server hangs', async t => {
+  const server = createTcpServer({ pauseOnConnect: true }, accepted => t.after(() => accepted.destroy()))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => server.close())
+  const { port } = server.address() as AddressInfo
+  const socket = connect(port, '127.0.0.1')
+  await once(socket, 'connect')
+  new Http2Connection(new URL(`http://127.0.0.1:${port}`), socket).close()
+  await once(socket, 'close')
+})

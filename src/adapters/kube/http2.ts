@@ -5,7 +5,7 @@ import { PassThrough, type Readable } from 'node:stream'
 import { http2 } from '../system/node-http.ts'
 import { endOnAbort, type RequestSignal } from './abort.ts'
 import { collect } from './body.ts'
-import type { Answer, Carrier, Message, Reply } from './carrier.ts'
+import { type Answer, type Carrier, type Message, RefusedError, type Reply, RetirementListeners } from './carrier.ts'
 
 /** The ping interval and its time limit, as in client-go. */
 const PING_TIMES = { everyMs: 30_000, pongMs: 15_000 }
@@ -20,6 +20,8 @@ export class Http2Connection implements Carrier {
   readonly #session: ClientHttp2Session
   readonly #socket: Socket
   readonly #pongMs: number
+  /** Node sends no pings on a session that is closing, so watches must not stay on it. */
+  readonly #watches = new RetirementListeners()
   #running = 0
   #suspected = false
 
@@ -31,8 +33,10 @@ export class Http2Connection implements Carrier {
     this.#session = session
     session.on('error', () => {}) // its requests report the error
     session.on('connect', () => session.setLocalWindowSize(4 * WINDOW_BYTES))
+    session.on('goaway', () => this.#watches.notify('goaway'))
     const pings = setInterval(() => this.#requirePong(), everyMs).unref()
     session.on('close', () => clearInterval(pings))
+    socket.on('finish', () => socket.destroy()) // Node would wait for the FIN of a server that hangs
     session.unref()
   }
 
@@ -48,7 +52,8 @@ export class Http2Connection implements Carrier {
     return new Promise((resolve, reject) => {
       const stream = this.#request(message, signal)
       const body = bodyOf(stream)
-      stream.on('error', reject)
+      this.#watches.add(stream, message)
+      stream.on('error', error => reject(errorOf(stream, error)))
       stream.on('close', () => reject(new Error(CLOSED)))
       stream.on('response', headers => resolve({ status: headers[':status'] ?? 0, headers, body }))
     })
@@ -84,10 +89,12 @@ export class Http2Connection implements Carrier {
 
   close(): void {
     this.#session.close()
+    this.#watches.notify('replaced')
   }
 
   #request({ method, path, headers, body }: Message, signal: RequestSignal): ClientHttp2Stream {
     signal.throwIfAborted()
+    if (this.#session.closed) throw new RefusedError()
     const all = { ':method': method, ':path': path, ...headers }
     const stream = this.#session.request(all, { endStream: body === undefined })
     endOnAbort(stream, signal, error => {
@@ -114,11 +121,16 @@ export class Http2Connection implements Carrier {
   }
 }
 
+/** Streams that GOAWAY has excluded end with REFUSED_STREAM too. */
+function errorOf(stream: ClientHttp2Stream, error: Error): Error {
+  return stream.rstCode === http2.constants.NGHTTP2_REFUSED_STREAM ? new RefusedError() : error
+}
+
 /** Resolves when the answer is complete. */
 function headersAtEnd(stream: ClientHttp2Stream): Promise<ResponseHeaders> {
   return new Promise((resolve, reject) => {
     let headers: ResponseHeaders | undefined
-    stream.on('error', reject)
+    stream.on('error', error => reject(errorOf(stream, error)))
     stream.on('response', received => {
       headers = received
     })

@@ -5,6 +5,7 @@ import { createServer as createHttpServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { finished } from 'node:stream/promises'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { type ApiServer, startApiServer } from '../../lab/apiserver/index.ts'
 import { systemClock as clock } from '../system/clock.ts'
@@ -127,6 +128,20 @@ describe('an API server behind a proxy', () => {
       assert.deepEqual([status, asked], [200, [`127.0.0.1:${api.port}`]])
       await assert.rejects(forwardPort(connection, { namespace: 'default', name: 'none' }, 1), { code: 'NOT_FOUND' })
       assert.equal(asked.length, 2)
+    })
+
+  for (const [name, proxy, url] of kinds)
+    test(`${name}: a watch ends if the server behind the proxy hangs`, async t => {
+      const server = proxy([])
+      const connection = await open(t, server, url)
+      const accepted = once(server, 'connection')
+      const watch = await connection.open({ method: 'GET', path: '/api/v1/namespaces?watch=true' })
+      await connection.request({ method: 'GET', path: '/api' }) // the first events have arrived before its answer
+      const [outside] = (await accepted) as [Socket]
+      t.after(() => outside.destroy())
+      outside.unpipe().resume()
+      await Promise.all([assert.rejects(finished(watch.resume())), connection.test()])
+      assert.equal((await connection.request({ method: 'GET', path: '/api' })).status, 200)
     })
 
   test('a refusal by the proxy does not count as one by the API server', async t => {

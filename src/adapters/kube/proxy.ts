@@ -1,5 +1,8 @@
 /** Finds the proxy for the API server from HTTPS_PROXY, HTTP_PROXY and NO_PROXY, as kubectl and curl do. */
-import type { Agent, AgentOptions, ClientRequest } from 'node:http'
+import { EventEmitter } from 'node:events'
+import type { AgentOptions, ClientRequest } from 'node:http'
+import type { Socket } from 'node:net'
+import { addAbortSignal } from 'node:stream'
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
 import { CredentialsError } from './access.ts'
 
@@ -45,7 +48,7 @@ function covers(entry: string, host: string, port: string): boolean {
 }
 
 /** Connections through a proxy. The libraries are loaded only if there is one. */
-export async function proxyAgent(proxy: URL, options: AgentOptions): Promise<Agent> {
+export async function proxyAgent(proxy: URL, options: AgentOptions & { signal?: AbortSignal }) {
   if (proxy.protocol.startsWith('socks')) {
     const { SocksProxyAgent } = await import('socks-proxy-agent')
     return new SocksProxyAgent(proxy.href.replace(/^socks5:/, 'socks5h:'), options) // the proxy resolves names
@@ -57,4 +60,16 @@ export async function proxyAgent(proxy: URL, options: AgentOptions): Promise<Age
     if (statusCode !== 200) request.destroy(new Error(`proxy ${proxy.host}: HTTP status ${statusCode}`))
   })
   return agent
+}
+
+/** A TCP connection through the proxy. The signal closes it. */
+export async function openTunnel(proxy: URL, to: { host: string; port: number }, signal: AbortSignal): Promise<Socket> {
+  const agent = await proxyAgent(proxy, { signal })
+  return await new Promise((resolve, reject) => {
+    // The agents connect on behalf of a request, which they use only to report to it.
+    const request = Object.assign(new EventEmitter(), { destroy: reject }) as unknown as ClientRequest
+    agent
+      .connect(request, { ...to, secureEndpoint: false })
+      .then(socket => resolve(addAbortSignal(signal, socket.on('error', reject))), reject)
+  })
 }

@@ -67,8 +67,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   #streamsLists: boolean
   /** The objects of a streamed list that is not complete yet. */
   #streamed: T[] | undefined
-  /** The last watch ran for its whole time, so the server has not restarted. */
-  #hasTimedOut = false
+  /** The last watch ran for its whole time or until GOAWAY, so nobody has restored a backup meanwhile. */
+  #hasEndedInOrder = false
   #answeredAt: number | undefined
   /** When the server accepted the current watch. */
   #openedAt = Number.POSITIVE_INFINITY
@@ -187,11 +187,11 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
 
   /** Lists if necessary, then watches. Returns the error that ended the watch, or undefined if it ended normally. */
   async #round(): Promise<KubeError | undefined> {
-    const isSameServer = this.#hasTimedOut
-    this.#hasTimedOut = false
+    const mayBeRestored = !this.#hasEndedInOrder
+    this.#hasEndedInOrder = false
     try {
       if (this.#context.clock.monotonic() >= this.#relistAt) this.#version = undefined
-      if (this.#version !== undefined && !isSameServer) await this.#probe(this.#version)
+      if (this.#version !== undefined && mayBeRestored) await this.#probe(this.#version)
       const streams = this.#streamsLists && !this.#polling
       if (this.#version === undefined && streams && (await this.#listAndWatch())) return undefined
       if (this.#version === undefined) await this.#list()
@@ -265,6 +265,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     const options = {
       path: watchPath(this.type, this.#selection.current, this.#version, watchMs * (1 + random.next() / 4)),
       idleMs: () => (this.#streamed === undefined ? idleMs : listIdleMs),
+      // The delay limits the moves under frequent GOAWAYs, and spreads those of all clients of a server that stops.
+      moveMs: SHORT_WATCH_MS * (1 + random.next()),
+      isListing: () => this.#streamed !== undefined,
       signal: this.#attempt.signal,
       opened: () => {
         if (this.#streamed === undefined) this.#watchBegan()
@@ -275,7 +278,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       if (this.#streamed === undefined) this.#handle(event)
       else this.#handleInitial(event, this.#streamed)
     })
-    this.#hasTimedOut = end === 'ended' && clock.monotonic() - this.#openedAt >= watchMs
+    const hasTimedOut = end === 'ended' && clock.monotonic() - this.#openedAt >= watchMs
+    this.#hasEndedInOrder = hasTimedOut || end === 'goaway'
   }
 
   #watchBegan(): void {

@@ -3,6 +3,8 @@ import { type Clock, isTransient, KubeError, type Random } from '../../ports/ind
 
 const FIRST_MS = 200
 const MAX_BACKOFF_MS = 15_000
+/** A proxy may answer with `Retry-After: 0`. */
+const MIN_RETRY_AFTER_MS = 1_000
 const MAX_RETRY_AFTER_MS = 60_000
 /** A single read reports the error if it would have to wait longer. */
 const MAX_READ_BACKOFF_MS = 5_000
@@ -31,7 +33,8 @@ export function readRetryDelayMs(error: unknown, attempt: number, random: Random
 export function repeatDelayMs(error: unknown, attempt: number, attempts: number, random: Random): number | undefined {
   if (!(error instanceof KubeError)) return undefined
   const { status, retryAfterMs } = error
-  if ((status === 429 || status === 503) && retryAfterMs !== undefined) return retryAfterMs * (1 + random.next() / 2)
+  if ((status === 429 || status === 503) && retryAfterMs !== undefined)
+    return Math.max(retryAfterMs, MIN_RETRY_AFTER_MS) * (1 + random.next() / 2)
   return attempt < attempts ? readRetryDelayMs(error, attempt, random) : undefined
 }
 

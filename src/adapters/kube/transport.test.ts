@@ -194,7 +194,7 @@ const renewals: [string, (dir: string) => object][] = [
   ],
 ]
 for (const [how, userOf] of renewals)
-  test(`a client certificate that is renewed ${how} is used for the next request, and watches continue`, async t => {
+  test(`a client certificate that is renewed ${how} is used next, and open answers continue`, async t => {
     const api = await start(t)
     const dir = folder(t)
     const renew = async (user: string) => {

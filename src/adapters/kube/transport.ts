@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { http, https } from '../system/node-http.ts'
 import { type RequestSignal, unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
-import { type Answer, type Carrier, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
+import { type Answer, type Carrier, type Message, RefusedError, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
 import { connectTls, TICK_MS } from './dial.ts'
 import { Http1Connections } from './http1.ts'
 import { Http2Connection } from './http2.ts'
@@ -13,6 +13,8 @@ import { proxyAgent } from './proxy.ts'
 const LATE_MS = 500
 /** After a new connection has been made, the old one still has this long to answer. */
 const LAST_CHANCE_MS = 250
+/** For a request that the server refuses without starting it. */
+const MAX_ATTEMPTS = 6
 const POOL = { keepAlive: true, keepAliveMsecs: TCP_KEEPALIVE_MS, scheduling: 'lifo' } as const
 
 interface Current {
@@ -31,12 +33,12 @@ export class Transport {
     this.#access = access
   }
 
-  async send(identity: Identity, message: Message, signal: RequestSignal): Promise<Reply> {
-    return this.#testIfLate((await this.#opened(identity, signal)).send(message, signal))
+  send(identity: Identity, message: Message, signal: RequestSignal): Promise<Reply> {
+    return this.#exchange(identity, signal, carrier => carrier.send(message, signal))
   }
 
-  async fetch(identity: Identity, message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
-    return this.#testIfLate((await this.#opened(identity, signal)).fetch(message, signal, maxBytes))
+  fetch(identity: Identity, message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
+    return this.#exchange(identity, signal, carrier => carrier.fetch(message, signal, maxBytes))
   }
 
   /** To be called when a request had no answer in time. */
@@ -75,6 +77,16 @@ export class Transport {
     }
   }
 
+  async #exchange<T>(identity: Identity, signal: RequestSignal, request: (carrier: Carrier) => Promise<T>): Promise<T> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#testIfLate(request(await this.#opened(identity, signal)))
+      } catch (error) {
+        if (!(error instanceof RefusedError) || attempt === MAX_ATTEMPTS) throw error
+      }
+    }
+  }
+
   #testIfLate<T>(answer: Promise<T>): Promise<T> {
     const timer = setTimeout(() => void this.test(), LATE_MS).unref()
     return answer.finally(() => clearTimeout(timer))
@@ -94,10 +106,7 @@ export class Transport {
     return carrier ?? unlessAborted(opening, signal)
   }
 
-  /**
-   * The client certificate belongs to the connection. A new one needs a new connection, and running watches keep
-   * theirs.
-   */
+  /** The client certificate belongs to the connection, so a new one needs a new connection. */
   #carrierFor(identity: Identity): Current {
     const server = this.#access.server.href
     const current = this.#current
@@ -120,12 +129,14 @@ export class Transport {
   async #open(identity: Identity, signal?: AbortSignal): Promise<Carrier> {
     const access = this.#access
     const { server, proxy } = access
+    const isTls = server.protocol === 'https:'
+    if (isTls) {
+      const socket = await connectTls(access, identity, signal)
+      if (socket.alpnProtocol === 'h2') return new Http2Connection(server, socket)
+      socket.destroy()
+    }
     if (proxy !== undefined) return new Http1Connections(access, identity, await proxyAgent(proxy, POOL))
-    if (server.protocol === 'http:') return new Http1Connections(access, identity, new http.Agent(POOL))
-    const socket = await connectTls(access, identity, signal)
-    if (socket.alpnProtocol === 'h2') return new Http2Connection(server, socket)
-    socket.destroy()
-    return new Http1Connections(access, identity, new https.Agent(POOL))
+    return new Http1Connections(access, identity, isTls ? new https.Agent(POOL) : new http.Agent(POOL))
   }
 }
 

@@ -2,7 +2,8 @@
 import type { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { type Clock, KubeError, type ListOptions } from '../../ports/index.ts'
+import { type Clock, KubeError, type ListOptions, type Timer } from '../../ports/index.ts'
+import type { Retirement } from './carrier.ts'
 import { isObject } from './client.ts'
 import type { Connection } from './connection.ts'
 import { isFields, parseJson } from './json.ts'
@@ -15,11 +16,18 @@ export type WatchEvent =
   /** A bookmark: there were no other changes up to this version. */
   | { type: 'BOOKMARK'; resourceVersion: string; endsList: boolean }
 
+/** `ended`: by the server. Otherwise the client has ended the watch, for this reason. */
+export type WatchEnd = 'ended' | 'idle' | Retirement
+
 export interface WatchOptions {
   /** The path with its query. */
   readonly path: string
   /** Without data for this time, the watch is ended. That is no error: servers need not send bookmarks. */
   readonly idleMs: () => number
+  /** A watch on a retired connection is ended after this time. */
+  readonly moveMs: number
+  /** While this is true the watch does not move, because its list would have to start again. */
+  readonly isListing: () => boolean
   readonly signal: AbortSignal
   /** Called when the server has accepted the watch. */
   readonly opened: () => void
@@ -43,19 +51,28 @@ export function watchPath(type: ResourceType, selection: ListOptions, version: s
   return collectionPath(type, selection.namespace) + query
 }
 
-/** Passes on the events in order. Resolves when the server ends the watch, or it is idle. Rejects with a KubeError. */
-export async function watch(connection: Connection, options: WatchOptions, handle: (event: WatchEvent) => void) {
+/** Passes on the events in order, until the watch ends. Rejects with a KubeError. */
+export async function watch(
+  connection: Connection,
+  options: WatchOptions,
+  handle: (event: WatchEvent) => void,
+): Promise<WatchEnd> {
   const { path, signal } = options
   const what = `WATCH ${path.split('?')[0]}`
-  const answer = await connection.open({ method: 'GET', path, signal })
+  let onRetired: ((why: Retirement) => void) | undefined
+  const retired = new Promise<Retirement>(resolve => {
+    onRetired = resolve
+  })
+  const answer = await connection.open({ method: 'GET', path, signal, onRetired })
   options.opened()
-  const idle = watchIdle(connection.clock, answer, options.idleMs)
+  const limits = new WatchLimits(connection.clock, answer, options)
+  void retired.then(why => limits.moveSoon(why))
   const lines = new LineSplitter(MAX_LINE_BYTES)
   let failure: unknown
   // A listener, because `for await` costs several promises and ticks for each event.
   answer.on('data', chunk => {
     if (answer.destroyed) return
-    idle.dataArrived()
+    limits.dataArrived()
     try {
       for (const line of lines.push(chunk)) if (line !== '') handle(readEvent(what, line))
     } catch (error) {
@@ -68,34 +85,61 @@ export async function watch(connection: Connection, options: WatchOptions, handl
     if (failure !== undefined) throw failure
     return 'ended'
   } catch (closing) {
-    if (idle.hasExpired()) return 'idle'
+    if (failure === undefined && limits.reached !== undefined) return limits.reached
     const error = failure ?? closing
     if (error instanceof KubeError && error.status !== undefined) throw error
     const code = error instanceof KubeError ? error.code : 'NETWORK'
     throw new KubeError(code, `${what}: ${(error as Error).message}`)
   } finally {
-    idle.stop()
+    limits.stop()
     answer.destroy()
   }
 }
 
-/** Closes the answer if there was no data for `idleMs`. Uses one timer, however much data arrives. */
-function watchIdle(clock: Clock, answer: Readable, idleMs: () => number) {
-  let lastDataAt = clock.monotonic()
-  let hasExpired = false
-  let timer = clock.after(idleMs(), check)
-  function check(): void {
-    const left = lastDataAt + idleMs() - clock.monotonic()
-    hasExpired = left <= 0
-    if (hasExpired) answer.destroy()
-    else timer = clock.after(left, check)
+/** Closes the answer if it is idle, or if its connection is retired. */
+class WatchLimits {
+  /** Why the answer was closed. */
+  reached: WatchEnd | undefined
+  readonly #clock: Clock
+  readonly #answer: Readable
+  readonly #options: WatchOptions
+  #lastDataAt: number
+  #idleTimer: Timer | undefined
+  #moveTimer: Timer | undefined
+
+  constructor(clock: Clock, answer: Readable, options: WatchOptions) {
+    this.#clock = clock
+    this.#answer = answer
+    this.#options = options
+    this.#lastDataAt = clock.monotonic()
+    this.#idleTimer = clock.after(options.idleMs(), () => this.#checkIdle())
   }
-  return {
-    dataArrived: () => {
-      lastDataAt = clock.monotonic()
-    },
-    hasExpired: () => hasExpired,
-    stop: () => timer.cancel(),
+
+  /** Starts no timer, however much data arrives. */
+  dataArrived(): void {
+    this.#lastDataAt = this.#clock.monotonic()
+  }
+
+  moveSoon(why: Retirement): void {
+    if (this.#answer.destroyed) return
+    const { moveMs, isListing } = this.#options
+    this.#moveTimer = this.#clock.after(moveMs, () => (isListing() ? this.moveSoon(why) : this.#close(why)))
+  }
+
+  stop(): void {
+    this.#idleTimer?.cancel()
+    this.#moveTimer?.cancel()
+  }
+
+  #checkIdle(): void {
+    const leftMs = this.#lastDataAt + this.#options.idleMs() - this.#clock.monotonic()
+    if (leftMs <= 0) this.#close('idle')
+    else this.#idleTimer = this.#clock.after(leftMs, () => this.#checkIdle())
+  }
+
+  #close(why: WatchEnd): void {
+    this.reached = why
+    this.#answer.destroy()
   }
 }
 

@@ -14,7 +14,7 @@ const SERVICE_CIDRS = '10.96.0.0/16,fd00:10:96::/112'
 export const API_SERVICE = '10.96.0.1'
 const ETCD = 'http://127.0.0.1:2379'
 
-/** The file in the first node's folder with the API requests of MetalLB's accounts. */
+/** The file in each server's folder with the API requests of MetalLB's accounts. */
 export const AUDIT_LOG = 'audit.log'
 const AUDIT_POLICY = {
   apiVersion: 'audit.k8s.io/v1',
@@ -76,7 +76,7 @@ export class Components {
   }
 
   /** It runs on a node, because it calls webhooks at the addresses of Services. */
-  async startApiServer(node: Node): Promise<void> {
+  async startApiServer(node: Node, goawayChance = 0): Promise<void> {
     const accountKey = write(node, 'accounts.key', this.#accountKey.export({ type: 'pkcs1', format: 'pem' }))
     const client = await issueUser(this.#pki, 'kube-apiserver', ['system:masters'])
     // etcd keeps its default progress interval, with which quiet watches get no bookmarks.
@@ -90,6 +90,7 @@ export class Components {
       'etcd-servers': ETCD,
       'advertise-address': node.plan.address,
       'secure-port': this.#port,
+      'goaway-chance': goawayChance,
       'service-cluster-ip-range': SERVICE_CIDRS,
       'allow-privileged': true,
       'authorization-mode': 'Node,RBAC',

@@ -16,6 +16,8 @@ export interface ClusterOptions {
   readonly servers?: number
   readonly proxy: ProxyMode
   readonly apiPort?: number
+  /** The share of requests that the API servers answer with GOAWAY, at most 0.02. Default: 0. */
+  readonly goawayChance?: number
   /** Pods are connected by VXLAN, kube-proxy listens only on loopback, and kube-router enforces NetworkPolicies. */
   readonly isLikeK3s?: boolean
 }
@@ -54,7 +56,7 @@ export async function startCluster(options: ClusterOptions, archives: readonly s
   })
 
   const nodes = await Promise.all(plan.nodes.map(node => Node.boot(node, join(dir, node.name))))
-  for (const node of nodes.slice(0, servers)) await components.startApiServer(node)
+  for (const node of nodes.slice(0, servers)) await components.startApiServer(node, options.goawayChance)
   await Promise.all(nodes.map(node => startRuntime(node, archives, isLikeK3s ? OVERLAY_MTU : undefined)))
   await kubectl('the API server to be ready', 'get', '--raw=/readyz')
   for (const node of nodes.slice(0, servers)) await components.startControllers(node)
