@@ -65,9 +65,10 @@ export interface StatusRecord {
 
 /**
  * Whether the controller copies a record to its annotation; the reason of the record's condition.
- * `AnnotationOverridden`: it has stopped, because the owner of the Service removed or changed the annotation.
+ * `AnnotationContested`: it has stopped, because another program kept removing or changing the annotation.
+ * `AnnotationOverridden`: 0.3.0 has stopped, perhaps after one removal. The controller tries again.
  */
-export type CopyState = 'Annotated' | 'AnnotationDisabled' | 'AnnotationOverridden'
+export type CopyState = 'Annotated' | 'AnnotationDisabled' | 'AnnotationContested' | 'AnnotationOverridden'
 
 /**
  * The conditions that record when a Service joined an address, so that the order survives a restart of the controller.

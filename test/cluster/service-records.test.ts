@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { recordsOf, services } from '../../src/api/index.ts'
-import { OWNER_ANNOTATION, POOL_ANNOTATION } from '../../src/core/service.ts'
-import { RECORD_NAMES, recordOf, type ServiceRecords } from '../../src/core/service-records.ts'
+import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION, POOL_ANNOTATION } from '../../src/core/service.ts'
+import { copyOf, RECORD_NAMES, recordOf, type ServiceRecords } from '../../src/core/service-records.ts'
 import { must } from '../../src/lab/index.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import {
   addressesOf,
+  apply,
   dir,
   emptyCluster,
   kube,
@@ -103,7 +104,21 @@ describe("the controller's records", needs(RELEASE), () => {
   test('kubectl replace moves no address', () =>
     load.isUndisturbedBy(async () => {
       await replace(...SERVICES)
-      await untilAll('the end of the copies', ({ records }) => records?.layer2Owner?.copy === 'AnnotationOverridden')
+      await untilAll('the copies to return', service => RECORD_NAMES.every(name => copyOf(service, name)))
+    }))
+
+  test('the controller gives up the copies if they are removed again and again, and no address moves', () =>
+    load.isUndisturbedBy(async () => {
+      const isGivenUp = ({ records }: ServiceRecords) => records?.lastIps?.copy === 'AnnotationContested'
+      const annotations = `${LAST_IPS_ANNOTATION}- ${OWNER_ANNOTATION}-`
+      await until(async () => {
+        await shell(`kubectl annotate --namespace=default services ${SERVICES.join(' ')} ${annotations}`)
+        return (await Promise.all(SERVICES.map(read))).every(isGivenUp)
+      }, 'the controller to give up')
+      await untilAll('the end of the copies', ({ records }) => records?.layer2Owner?.copy === 'AnnotationContested')
+      const events = () =>
+        kubectl('get', 'events', '--namespace=default', '--field-selector=reason=AnnotationContested')
+      await until(async () => (await events()).includes(LAST_IPS_ANNOTATION), 'the event')
     }))
 
   test('metallbctl spreads Services without copies, and a new controller writes none', async () => {
@@ -137,8 +152,22 @@ describe("the controller's records", needs(RELEASE), () => {
       await untilAll('the conditions to go', ({ records }) => records === undefined)
     }))
 
-  test("without copies, the guide's backup still has the addresses", async () => {
+  test('after kubectl replace, a backup without status has the addresses', async () => {
     await setController(VERSION)
+    await rolledOut()
+    await replace(...SERVICES)
+    await untilAll('the copies to return', service => copyOf(service, 'lastIps'))
+    const backup = await Promise.all(SERVICES.map(read))
+    await kubectl('delete', '--namespace=default', 'services', ...SERVICES)
+    // In this order, Services without a record would swap their addresses.
+    for (const [index, name] of [...SERVICES.entries()].reverse()) {
+      const metadata = `metadata: ${JSON.stringify({ name, annotations: backup[index]!.annotations })}`
+      await apply(serviceYaml(name, 'web').replace(/^metadata: .*/m, metadata))
+      assert.deepEqual(await addressesOf(name), [load.addresses[index]])
+    }
+  })
+
+  test("without copies, the guide's backup still has the addresses", async () => {
     await addFlag('--service-annotations=false')
     await haveOnlyPoolAnnotation()
     const [backup, restore] = commandsOf('docs/guide/pools.md', 'Backup and restore')
@@ -153,7 +182,7 @@ describe("the controller's records", needs(RELEASE), () => {
   test('a Service whose annotations are reset again and again follows its renumbered pool', async () => {
     await until(async () => {
       await replace('web-2').catch(() => {}) // it conflicts with a write of the controller
-      return (await read('web-2')).records?.pool?.copy === 'AnnotationOverridden'
+      return (await read('web-2')).records?.pool?.copy === 'AnnotationContested'
     }, 'the controller to give up')
     await kubectl('patch', 'ipaddresspool/lan', '--type=merge', '--patch={"spec": {"addresses": ["192.0.2.0/28"]}}')
     await until(async () => (await addressesOf('web-2'))[0]!.startsWith('192.0.2.'), 'the new address')

@@ -13,6 +13,7 @@ export function noFailBack(context: ControllerContext): ControllerFeature {
     annotations: flags['service-annotations'],
     leads,
     api: writer,
+    recorder: context.recorder,
     clock,
     log,
   })

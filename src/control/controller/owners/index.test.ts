@@ -27,6 +27,7 @@ function setUp(options: Partial<OwnerRecorderOptions> = {}) {
     api: kube,
     clock,
     log: new FakeLog(),
+    recorder: { event: () => {} },
     ...options,
   })
   recorder.start()
@@ -82,14 +83,14 @@ test('without the option records are removed, except those of another load balan
   assert.equal(await setUp({ statuses: undefined, lbClass: 'other' }).recordAfter(STABLE_MS), 'old')
 })
 
-test('the record survives the removal of all annotations, and is not copied again', async () => {
+test('the record survives the removal of all annotations, and is copied again', async () => {
   const { announce, recordAfter, edit, stored } = setUp()
   await recordAfter(STABLE_MS)
   edit({})
   assert.equal(await recordAfter(STABLE_MS), 'old')
   announce('new')
   assert.equal(await recordAfter(STABLE_MS), 'new')
-  assert.deepEqual(stored().annotations, {})
+  assert.deepEqual(stored().annotations, { [OWNER_ANNOTATION]: 'new' })
 })
 
 test("the removal of only the owner's annotation voids the record, and the next one is copied", async () => {

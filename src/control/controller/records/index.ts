@@ -1,15 +1,16 @@
-/** Puts the controller's records into a Service's status, and copies them to annotations while nobody objects. */
-import { recordsOf, type ServiceResource } from '../../../api/index.ts'
+/** Puts the controller's records into a Service's status, and copies them to annotations unless that is futile. */
+import { recordsOf, type ServiceResource, services } from '../../../api/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import type { CopyState, RecordName, StatusRecord } from '../../../core/service.ts'
 import { copyOf, RECORD_NAMES, RECORDS, recordOf } from '../../../core/service-records.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
-import type { Clock, Logger } from '../../../ports/index.ts'
+import { type Clock, type EventRecorder, eventTarget, type Logger } from '../../../ports/index.ts'
 import { RepeatedWrites } from './repeated-writes.ts'
 
 export interface RecordKeeperOptions {
   readonly clock: Clock
   readonly log: Logger
+  readonly recorder: EventRecorder
   /** Whether Services get conditions. Without them, the annotations are the only records. Default true. */
   readonly conditions?: boolean
   /** Whether records are copied to annotations. The pool always is, as upstream does it. Default true. */
@@ -27,14 +28,16 @@ export class RecordKeeper {
 
   /** Returns the same object if nothing has to change. Without a value, the record is removed. */
   withRecord(resource: ServiceResource, name: RecordName, value: string | undefined): ServiceResource {
-    const { clock, conditions = true, annotations = true } = this.#options
-    const isCopied = annotations || name === 'pool'
-    const wanted = isCopied ? value : undefined
-    const isDisputed = this.#isDisputed(resource, name, wanted)
-    const undisputed: CopyState = isCopied ? 'Annotated' : 'AnnotationDisabled'
-    const copy: CopyState = isDisputed ? 'AnnotationOverridden' : undisputed
-    const record = conditions && value !== undefined ? { value, copy } : undefined
-    return withCondition(isDisputed ? resource : withCopy(resource, name, wanted), name, record, clock.now())
+    const updated = this.#withOneRecord(resource, name, value)
+    if (name !== 'lastIps' || updated === resource) return updated
+    // Both copies return together: the last addresses without the owner are the request to spread addresses.
+    const [owner, ownerAfter] = [resource, updated].map(service => recordOf(recordsOf(service), 'layer2Owner'))
+    return owner === ownerAfter ? updated : this.#withOneRecord(updated, 'layer2Owner', owner)
+  }
+
+  /** Whether this copy was written within the last minute. */
+  wasJustCopied(resource: ServiceResource, name: RecordName, value: string | undefined): boolean {
+    return this.#writes.count(writeKey(resource, name), value) > 0
   }
 
   /** To be called after each successful write. */
@@ -42,33 +45,44 @@ export class RecordKeeper {
     const [old, now] = [recordsOf(before), recordsOf(after)]
     for (const name of RECORD_NAMES) {
       if (copyOf(old, name) !== copyOf(now, name)) this.#writes.add(writeKey(after, name), copyOf(now, name))
-      if (isOverridden(now.records?.[name]) && !isOverridden(old.records?.[name]))
-        this.#options.log.info({
-          event: 'annotationOverridden',
-          service: objectKey(after.metadata),
-          annotation: RECORDS[name].annotation,
-          msg: "the Service's owner resets its annotations: keeping this record only in the status",
-        })
+      if (isContested(now.records?.[name]) && !isContested(old.records?.[name])) this.#reportContest(after, name)
     }
+  }
+
+  #withOneRecord(resource: ServiceResource, name: RecordName, value: string | undefined): ServiceResource {
+    const { clock, conditions = true, annotations = true } = this.#options
+    const isCopied = annotations || name === 'pool'
+    const wanted = isCopied ? value : undefined
+    const isDisputed = this.#isDisputed(resource, name, wanted)
+    const undisputed: CopyState = isCopied ? 'Annotated' : 'AnnotationDisabled'
+    const copy: CopyState = isDisputed ? 'AnnotationContested' : undisputed
+    const record = conditions && value !== undefined ? { value, copy } : undefined
+    return withCondition(isDisputed ? resource : withCopy(resource, name, wanted), name, record, clock.now())
   }
 
   /** Whether the annotation is not as wanted, and has to be left to the owner of the Service. */
   #isDisputed(resource: ServiceResource, name: RecordName, wanted: string | undefined): boolean {
     const service = recordsOf(resource)
-    const stored = service.records?.[name]
     const copy = copyOf(service, name)
     if (copy === wanted) return false
-    if (isOverridden(stored) || this.#writes.isFutile(writeKey(resource, name), wanted)) return true
-    // Upstream restores this annotation after a `kubectl replace`, and other programs read it.
-    if (name === 'pool') return false
-    if (stored?.copy === 'Annotated') return copy !== recordOf(service, name)
-    // An owner who has removed one copy gets no new one.
-    return copy === undefined && isOverridden(service.records?.lastIps)
+    if (isContested(service.records?.[name]) || this.#writes.isFutile(writeKey(resource, name), wanted)) return true
+    // A program that keeps removing the last addresses would remove the owner too.
+    return name === 'layer2Owner' && copy === undefined && isContested(service.records?.lastIps)
+  }
+
+  #reportContest({ metadata }: ServiceResource, name: RecordName): void {
+    const { log, recorder } = this.#options
+    const { annotation, condition } = RECORDS[name]
+    const msg =
+      `Another program keeps resetting the annotation ${annotation}, so MetalLB no longer writes it. ` +
+      `The record stays in the condition ${condition}, which a backup without status lacks.`
+    log.warn({ event: 'annotationOverridden', service: objectKey(metadata), annotation, msg })
+    recorder.event(eventTarget(services, metadata), 'Warning', 'AnnotationContested', msg)
   }
 }
 
-function isOverridden(record: StatusRecord | undefined): boolean {
-  return record?.copy === 'AnnotationOverridden'
+function isContested(record: StatusRecord | undefined): boolean {
+  return record?.copy === 'AnnotationContested'
 }
 
 /** A Service that is created again under its name starts anew. */

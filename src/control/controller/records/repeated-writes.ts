@@ -21,16 +21,16 @@ export class RepeatedWrites {
   }
 
   add(key: string, value: string | undefined): void {
-    const writes = this.#count(key, value) + 1
+    const writes = this.count(key, value) + 1
     this.#series.delete(key)
     this.#series.set(key, { value, writes, endMs: this.#clock.monotonic() + MAX_GAP_MS })
   }
 
   isFutile(key: string, value: string | undefined): boolean {
-    return this.#count(key, value) >= MAX_WRITES
+    return this.count(key, value) >= MAX_WRITES
   }
 
-  #count(key: string, value: string | undefined): number {
+  count(key: string, value: string | undefined): number {
     this.#expire()
     const series = this.#series.get(key)
     return series !== undefined && series.value === value ? series.writes : 0

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { recordsOf, services } from '../../../api/index.ts'
-import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/service.ts'
+import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION, POOL_ANNOTATION, type RecordName } from '../../../core/service.ts'
+import { RECORDS } from '../../../core/service-records.ts'
 import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
 
 type Options = Parameters<typeof ServiceSetup.of>[1]
@@ -39,18 +40,19 @@ async function restart({ controller, kube }: ServiceSetup, options?: Options): P
 }
 
 const OPERATORS: [name: string, annotations: Record<string, string>, writes: number][] = [
-  ["tolerates upstream's annotation", POOL_ONLY, 2],
-  ['insists on an outdated copy', { ...POOL_ONLY, [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.9' }, 2],
+  ["tolerates upstream's annotation", POOL_ONLY, 6],
+  ['insists on an outdated copy', { ...POOL_ONLY, [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.9' }, 6],
   ['tolerates no annotation', {}, 6],
 ]
 for (const [name, annotations, writes] of OPERATORS)
   test(`an operator that ${name} has its way, also after a restart`, async () => {
     const setup = await setUp()
     await enforce(setup, annotations)
+    assert.equal(setup.eventsOf('A').filter(event => /AnnotationContested.*last-ips/.test(event)).length, 1)
     const next = await restart(setup)
     assert.equal(next.writes, writes)
     assert.deepEqual(stored(next).annotations, annotations)
-    assert.deepEqual(stored(next).records?.lastIps, { value: 'd/A=10.0.0.0', copy: 'AnnotationOverridden' })
+    assert.deepEqual(stored(next).records?.lastIps, { value: 'd/A=10.0.0.0', copy: 'AnnotationContested' })
   })
 
 for (const conditions of [true, false])
@@ -82,13 +84,55 @@ test('a Service without annotations gets its last address back after a restart',
   assert.equal((await restart(setup)).ips('A'), '10.0.0.7')
 })
 
-test("upstream's annotation returns after each occasional replacement", async () => {
+test('the annotations return after each occasional replacement', async () => {
   const setup = await setUp()
   for (let count = 0; count < 10; count++) {
     await enforce(setup, {}, 1)
-    assert.deepEqual(stored(setup).annotations, POOL_ONLY)
+    assert.deepEqual(stored(setup).annotations, BOTH)
     await setup.advance(60_000)
   }
+  assert.doesNotMatch(setup.eventsOf('A').join(), /AnnotationContested/)
+})
+
+/** Stores the Service as another writer leaves it: with these annotations, and this condition. */
+function putRecord(setup: ServiceSetup, annotations: Record<string, string>, name: RecordName, record: object): void {
+  const { metadata, spec, status } = setup.resource('A')
+  const type = RECORDS[name].condition
+  const conditions = [
+    ...status!.conditions!.filter(condition => condition.type !== type),
+    { ...status!.conditions![0]!, type, ...record },
+  ]
+  setup.kube.put(services, { metadata: { ...metadata, annotations }, spec, status: { ...status, conditions } })
+}
+
+test("the owner's annotation returns in the same write, or speakers would elect anew", async () => {
+  const setup = await setUp()
+  putRecord(setup, {}, 'layer2Owner', { reason: 'Annotated', message: 'node2' })
+  await setup.settle()
+  assert.deepEqual(stored(setup).annotations, { ...BOTH, [OWNER_ANNOTATION]: 'node2' })
+  assert.equal(setup.writes, 2)
+})
+
+test('the request to spread addresses is not undone', async () => {
+  const setup = await setUp()
+  putRecord(setup, { [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.0' }, 'layer2Owner', { reason: 'Annotated', message: 'node2' })
+  await setup.settle()
+  assert.deepEqual(stored(setup).annotations, BOTH)
+})
+
+test('a copy that 0.3.0 gave up after one removal returns', async () => {
+  const setup = await setUp()
+  await setup.controller.stop()
+  putRecord(setup, POOL_ONLY, 'lastIps', { reason: 'AnnotationOverridden', message: 'd/A=10.0.0.0' })
+  assert.deepEqual(stored(await restart(setup)).annotations, BOTH)
+})
+
+test('a copy that was just written does not wait for a turn, or many disputes would each look occasional', async () => {
+  const setup = await setUp()
+  const resource = setup.resource('A')
+  setup.kube.put(services, { ...resource, metadata: { ...resource.metadata, annotations: POOL_ONLY } })
+  await setup.settle()
+  assert.deepEqual(stored(setup).annotations, BOTH)
 })
 
 test('a copy that is set to the right value is kept up to date again', async () => {

@@ -1,13 +1,12 @@
 import type { ConfigMapResource, ServiceResource } from '../../../api/index.ts'
 import type { PoolUsage } from '../../../core/allocator/index.ts'
-import type { EventRecorder, Informer, KubeApi, Metrics } from '../../../ports/index.ts'
+import type { Informer, KubeApi, Metrics } from '../../../ports/index.ts'
 import type { ClusterUse } from '../../shared/cluster-use/index.ts'
 import type { RecordKeeperOptions } from '../records/index.ts'
 
 export interface ServiceControllerOptions extends RecordKeeperOptions {
   readonly services: Informer<ServiceResource>
   readonly api: KubeApi
-  readonly recorder: EventRecorder
   readonly metrics: Metrics
   /** `--lb-class`. Empty: Services without a class. */
   readonly lbClass: string

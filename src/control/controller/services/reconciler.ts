@@ -147,7 +147,10 @@ export class ServiceReconciler {
     return this.#context.options.conditions !== false && isWorthWriting(resource, outcome)
   }
 
-  /** The pool is written at once, as upstream does it. Other records wait for their turn. */
+  /**
+   * The pool is written at once, as upstream does it. Other records wait for their turn, unless their last write was
+   * just undone: after a long wait, a dispute would look like occasional removals, and never end.
+   */
   #areRecordsDue(resource: ServiceResource, outcome: Outcome): boolean {
     const key = objectKey(resource.metadata)
     const recorded = this.#withRecords(resource, outcome)
@@ -156,7 +159,8 @@ export class ServiceReconciler {
       return false
     }
     const [before, after] = [resource, recorded].map(({ metadata }) => metadata.annotations?.[POOL_ANNOTATION])
-    return outcome.changed || before !== after || this.#backfill.takeTurn(key)
+    const isUndone = this.#records.wasJustCopied(resource, 'lastIps', outcome.lastIps)
+    return outcome.changed || isUndone || before !== after || this.#backfill.takeTurn(key)
   }
 
   #withRecords(resource: ServiceResource, { pool, lastIps }: Outcome): ServiceResource {
