@@ -1,4 +1,5 @@
 /** Three API servers send GOAWAY at random, as `--goaway-chance` makes them do. Then one of them hangs. */
+
 import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
 import { must } from '../../src/lab/index.ts'
@@ -15,8 +16,8 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { signalOn } from '../framework/kubernetes/machine.ts'
-import { serviceYaml } from '../framework/lab/harness.ts'
 import { until } from '../framework/until.ts'
+import { serviceYaml } from '../framework/workloads/index.ts'
 import { Audit } from './audit.ts'
 
 const API_SERVER = /^kube-apiserver /

@@ -48,8 +48,6 @@ export function metallbctl(...args: string[]): Promise<Output> {
   return run([process.execPath, 'bin/metallbctl.js', ...args])
 }
 
-export { webServers } from '../workloads/index.ts'
-
 /** The page at this address; undefined without an answer. */
 export async function get(ip: string, from = client): Promise<string | undefined> {
   const url = `http://${ip.includes(':') ? `[${ip}]` : ip}`

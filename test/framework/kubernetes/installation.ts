@@ -10,8 +10,6 @@ import { peerYaml } from '../workloads/index.ts'
 import { dir, emptyCluster, kubectl, NAMESPACE, plan, podOn, rolledOut, router, shell } from './cluster.ts'
 import { folderOf, type Release } from './setup/releases.ts'
 
-export { LAYER_2 } from '../workloads/index.ts'
-
 /** The resource that makes the operator install MetalLB. */
 export function metallbResource(spec: object = {}, name = 'metallb'): string {
   const metadata = { name, namespace: NAMESPACE }

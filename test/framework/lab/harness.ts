@@ -11,8 +11,6 @@ export function whyNoLab(): string | undefined {
   return whyNoRoot() ?? whyNotInstalled(...TOOLS)
 }
 
-export { layer2Yaml, POOL_SIX, podYaml, serviceYaml } from '../workloads/index.ts'
-
 /** Applies the manifest of the demo. Returns the address of its Service and the node that announces it. */
 export async function serveDemo(lab: Lab): Promise<{ address: string; owner: string }> {
   await lab.apply(DEMO_MANIFEST)

@@ -1,4 +1,3 @@
 /** What tests in the lab and on the real cluster need to see whether open connections survive. */
-export { echoServers } from '../../workloads/index.ts'
 export { type ConnectionCounts, OpenConnections } from './open-connections.ts'
 export { clientBehindRouter, type Repetition, repeatResolution } from './router.ts'
