@@ -11,7 +11,7 @@ import {
 } from '../../testing/cluster-state.ts'
 import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../service.ts'
-import { type Admitted, admit, Layer2Planner, type NodeReport, PreviousOwnerPlanner } from './index.ts'
+import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport, PreviousOwnerPlanner } from './index.ts'
 
 const IP = '192.168.1.240'
 const HEALTHY: NodeReport = {
@@ -87,4 +87,9 @@ test('clients stay with the node while its speaker restarts', () => {
   const { state, admitted } = plan({ members: ['node-a', 'node-c'] })
   const planner = new PreviousOwnerPlanner({ ...state, absentSpeakers: new Map([['node-b', 0]]) })
   for (const node of state.members!) assert.deepEqual(planner.stoppedBefore(node, admitted), ['node-b'])
+})
+
+test('all decisions are repeated when a node gets the address, and when the last old speaker is updated', () => {
+  const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': { addresses: undefined } } }]
+  for (const change of before) assert.equal(changesBetween(plan(change).state, plan().state, 'node-a'), 'all')
 })
