@@ -4,7 +4,7 @@ import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
 import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
 import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subject, settleMs } from './judge.ts'
-import { throughout } from './moments.ts'
+import { type Moment, throughout } from './moments.ts'
 import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
 import { endpointsRemoved, noDeadRoute } from './paths.ts'
 import { stops } from './stops.ts'
@@ -54,7 +54,7 @@ function noCrash(run: Run): Judge {
 
 function served(run: Run, { service, address }: Subject): Judge {
   return moment => {
-    const { faults, nodes, announcers, connects, paths } = moment
+    const { faults, nodes, announcers, connects } = moment
     const able = run.options.nodes.filter(node => canServe(node, service, moment, run))
     const connected = run.options.nodes.filter(node => faults.reach(node, 'client'))
     // The others elect an outdated node for an endpoint that it does not know yet.
@@ -70,16 +70,27 @@ function served(run: Run, { service, address }: Subject): Judge {
     const owesRoute = (node: string) =>
       service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0
     const withoutRoute = able.filter(node => owesRoute(node) && !announces(node, address, moment))
-    // The kernel of a node that hangs or shuts down may still forward to the Pods of others.
-    const nextHop = service.protocol === 'layer2' ? paths[address]?.[0]?.via : undefined
-    const staysWithStopped = nextHop !== undefined && connects[address]! && !faults.runsPrograms(nextHop)
+    const left = service.protocol === 'layer2' ? nodeToLeave(address, moment) : undefined
     return [
-      ...problemIf(staysWithStopped, `the client stays with ${nextHop}, whose programs do not run, ${although}`),
+      ...problemIf(left !== undefined, `the client stays with ${left}, ${although}`),
       ...withoutRoute.map(node => `the router has no route by healthy ${node}`),
       ...problemIf(!announcers[address]?.length, `no node announces it, ${although}`),
       ...problemIf(!connects[address] && !isKubeProxyWrong, `no connection succeeds, ${although}`),
     ]
   }
+}
+
+/**
+ * The client's next hop, if it should have another one. Connections may succeed there, but nobody would notice its
+ * failure. A node whose speaker is absent keeps its clients.
+ */
+function nodeToLeave(address: string, moment: Moment): string | undefined {
+  const { paths, connects, announcers, faults } = moment
+  const node = paths[address]?.[0]?.via
+  if (node === undefined || !connects[address]) return undefined
+  const isReplaced = announcers[address]?.length && !announces(node, address, moment)
+  const hasGivenUp = isReplaced && isHealthy(node, moment) && passesCheck(node, moment)
+  return hasGivenUp || !faults.runsPrograms(node) ? node : undefined
 }
 
 function undisturbed(run: Run, { service, address }: Subject): Judge {

@@ -9,9 +9,12 @@ import type { Moment } from './moments.ts'
 const SINGLE: Partial<Record<FaultKind, string>> = {
   'link-down': 'served-crash',
   reboot: 'served-crash',
+  'node-removed': 'served-crash',
+  'address-lost': 'served-crash',
   'speaker-killed': 'served-crash',
   'speaker-frozen': 'served-crash',
   partition: 'served-partition',
+  'one-way-loss': 'served-partition',
   rollout: 'served-planned',
   'node-drained': 'served-planned',
   'node-excluded': 'served-planned',
@@ -19,6 +22,11 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
   'node-reset': 'served-hang',
   'node-shutdown': 'served-hang',
 }
+
+/** After these, a node returns with all its programs. */
+const OF_NETWORK: readonly FaultKind[] = ['link-down', 'partition', 'one-way-loss', 'address-lost']
+/** A node that is off, or has yet to join, takes no part in a failover. */
+const ABSENT: readonly FaultKind[] = ['reboot', 'node-removed', 'speaker-pending']
 
 /** A real client needs time to give a connection up, and to repeat ARP. */
 const REAL_CLIENT_MS = 2000
@@ -35,8 +43,7 @@ function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, l
   const { options, simulated } = run
   if (waitsForCache(run, address, first, last)) return boundMs('neighbor-cache')
   const recent = momentsAround(run, first.clockMs, last)
-  const faults = faultsIn(recent)
-  const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
+  const single = singleFaultBound(recent, first)
   const healthy = options.nodes.filter(node => isHealthy(node, first))
   const hasWitness = hasHeartbeats(run) && healthy.length >= 2
   const furtherLosses = Math.max(0, ...healthy.map(node => unconfirmedLosses(node, first, run) - LOSSES_WITHIN_BOUND))
@@ -51,6 +58,17 @@ function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, l
       event?.kind === 'repair' && ENDS_PROGRAMS.includes(event.fault.kind) && clockMs < first.clockMs + singleMs,
   )
   return bootsEarly ? boundMs('served') + detectionMs(run) : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
+}
+
+/** The name of the short bound, if the outage has only one possible cause. */
+function singleFaultBound(recent: readonly Moment[], first: Moment): string | undefined {
+  const isLongGone = (fault: Fault) =>
+    ABSENT.includes(fault.kind) && recent.every(({ faults }) => faults.all.includes(fault))
+  const [fault, ...others] = faultsIn(recent).filter(fault => !isLongGone(fault))
+  if (fault === undefined || others.length > 0) return undefined
+  if (first.faults.all.includes(fault)) return SINGLE[fault.kind]
+  const hasEnded = recent.some(({ clockMs, faults }) => clockMs <= first.clockMs && faults.all.includes(fault))
+  return hasEnded && OF_NETWORK.includes(fault.kind) ? 'served-return' : undefined
 }
 
 /** The client's entry went wrong when its connections began to fail. Other nodes may have become able since. */

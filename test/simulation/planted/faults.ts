@@ -100,8 +100,8 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     name: 'a speaker without the API server never yields',
     file: 'control/speaker/announce/outage.ts',
     change: ['if (owner === undefined || this.#staleness === undefined) return undefined', 'return undefined'],
-    breaks: 'one-owner',
-    during: ['address-lost', 'api-unreachable'],
+    breaks: 'one-owner-outdated',
+    during: ['watches-lag', 'api-unreachable'],
   },
 ]
 
