@@ -165,6 +165,12 @@ function vary(
   // The switch reboots or the power fails, and the nodes return one after another.
   if ((kind === 'link-down' || kind === 'reboot') && dice.chance(0.2))
     return nodes.map(node => ({ ...fault, on: [node], endMs: endMs + dice.milliseconds(0, 3) }))
+  // A switch fails together with the node, so the client misses the announcements of the takeover.
+  if ((kind === 'link-down' || kind === 'reboot') && dice.chance(0.2)) {
+    const backMs = beginMs + dice.milliseconds(5, 20)
+    const cut: ScheduledFault = { ...fault, kind: 'partition', on: ['client'], towards: nodes, endMs: backMs }
+    return [{ ...fault, endMs: backMs + dice.milliseconds(10, 30) }, cut]
+  }
   if (kind === 'partition' && dice.chance(0.3)) {
     const on = dice.some(nodes, 0.4)
     return [{ ...fault, on, towards: [...nodes.filter(node => !on.includes(node)), 'client', 'router'] }]

@@ -1,26 +1,26 @@
 /** What each seed stands for, and which seeds CI and a release run. */
-import { KINDS, overlappingFaults, type Scenario } from './scenario.ts'
+import { INCIDENTS, oneIncident } from './incidents.ts'
+import { overlappingFaults, type Scenario } from './scenario.ts'
 import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from './setup.ts'
-import { singleFault } from './single-fault.ts'
 
 const OPTIONS = { defaults: DEFAULT_OPTIONS, 'high availability': HIGH_AVAILABILITY, random: undefined }
 
 /** Seeds take these turns, beginning with seed 1. Half of them have the options that most users have. */
 const TURNS = [
-  { faults: 'single', options: ['defaults'] },
+  { faults: 'one incident', options: ['defaults'] },
   { faults: 'overlapping', options: ['random'] },
-  { faults: 'single', options: ['high availability'] },
+  { faults: 'one incident', options: ['high availability'] },
   { faults: 'overlapping', options: ['random'] },
   { faults: 'overlapping', options: ['defaults', 'high availability'] },
   { faults: 'overlapping', options: ['random'] },
 ] as const
 
-/** In so many seeds, each kind of fault runs alone once with the defaults, and once with high availability. */
-const SEEDS_PER_PASS = TURNS.length * KINDS.length
+/** In so many seeds, each incident happens once with the defaults, and once with high availability. */
+const SEEDS_PER_PASS = TURNS.length * INCIDENTS.length
 
 export const FIXED_SEEDS = {
   ci: { first: 1, count: SEEDS_PER_PASS },
-  release: { first: SEEDS_PER_PASS + 1, count: 12 * SEEDS_PER_PASS },
+  release: { first: SEEDS_PER_PASS + 1, count: 10 * SEEDS_PER_PASS },
 }
 
 const turnOf = (seed: number) => TURNS.at((seed - 1) % TURNS.length)!
@@ -35,6 +35,6 @@ export function scenarioOf(seed: number): Scenario {
   const options = OPTIONS[optionsOf(seed)]
   if (turnOf(seed).faults === 'overlapping') return overlappingFaults(seed, options)
   const round = roundOf(seed)
-  const isEvenPass = Math.floor(round / KINDS.length) % 2 === 0
-  return singleFault(seed, KINDS[round % KINDS.length]!, options, isEvenPass ? 'long' : 'random')
+  const isEvenPass = Math.floor(round / INCIDENTS.length) % 2 === 0
+  return oneIncident(seed, INCIDENTS[round % INCIDENTS.length]!, options, isEvenPass)
 }

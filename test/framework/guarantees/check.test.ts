@@ -66,6 +66,13 @@ guarantee('served', (breaks, holds) => {
     [cut, announced(11, second), connects(10, false), connects(21, true)],
     { policy: 'Local' },
   )
+  const local = { policy: 'Local' } as const
+  const waitsFrom = (seconds: number) => [connects(seconds, false), connects(seconds + 7, true)]
+  breaks('they wait 7 s after the link is back', [cut, announced(11, second), waitsFrom(40)], local)
+  const later = [during(40, 60, 'link-down', [first]), waitsFrom(40)]
+  const four = { ...local, nodes: [...NODES, 'node4'] }
+  breaks('they wait 7 s beside a node that has long been off', [during(5, 99, 'reboot', [third]), ...later], four)
+  holds('that node has only just failed', [during(35, 99, 'reboot', [third]), ...later], four)
   breaks('the client does not follow', [cut, announced(11, second), failures])
   breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
   holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
@@ -85,10 +92,19 @@ guarantee('served', (breaks, holds) => {
   breaks('it takes 17 s', [die(5), announced(27, 'node6')], six)
   breaks('one of the last two takes 14 s', [die(4), announced(24, 'node6')], six)
   const split = [...during(5, 20, 'partition', [first], [second]), ...cut, announced(10, second), ...failures]
-  holds('the client stays with one of two owners, which fails during the partition', [
-    split,
-    announced(6, first, second),
+  const twoOwners = [split, announced(6, first, second)]
+  holds('the client stays with one of two owners, and the other has no API server', [
+    ...twoOwners,
+    during(8, 50, 'api-unreachable', [second]),
   ])
+  breaks('the other could repeat its announcement', twoOwners)
+  const missed = (seconds: number) => [
+    during(10, 110, 'reboot', [first]),
+    during(10.1, 50, 'partition', ['client'], NODES),
+    [announced(10), announced(50, second), connects(10, false), connects(seconds, true)],
+  ]
+  holds('a client that was cut off for 40 s waits 20 s for a repetition', missed(70))
+  breaks('it waits 40 s', missed(90))
   breaks('the partition had not made a second owner', [split])
   breaks('one healthy node sends no route', [announced(1, first, second)], { protocol: 'bgp' })
   const edge = { protocol: 'bgp', bgpNodes: [first] } as const

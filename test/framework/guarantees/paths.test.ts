@@ -53,6 +53,11 @@ guarantee('served', (breaks, holds) => {
   ]
   holds('the client leaves a hung node after 4 s', stays(34), { simulated })
   breaks('it stays for 6 s, although that node still forwards', stays(36), { simulated })
+  const formerOwner = [paths(1, [first], NODES), announced(30, second)]
+  breaks('the client stays with a node that has given the address up', formerOwner, { simulated })
+  holds('the speaker of that node is frozen', [during(29, 121, 'speaker-frozen', [first]), ...formerOwner], {
+    simulated,
+  })
 })
 
 guarantee('undisturbed', breaks => {

@@ -36,12 +36,12 @@ const LOSSES_WITHIN_BOUND = 3
 export function servedBoundMs(run: Run, subject: Subject, first: Moment, last: Moment): number {
   if (subject.service.protocol === 'bgp') return boundMs('served')
   const mayMissRecord = run.options.noFailBack && run.options.nodes.some(node => mayMissChanges(node, first))
-  return layer2BoundMs(run, subject, first, last) + (mayMissRecord ? boundMs('missed-record') : 0)
+  const failoverMs = failoverBoundMs(run, subject, first, last)
+  return withCacheMs(failoverMs, run, subject.address, first, last) + (mayMissRecord ? boundMs('missed-record') : 0)
 }
 
-function layer2BoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
+function failoverBoundMs(run: Run, { service }: Subject, first: Moment, last: Moment): number {
   const { options, simulated } = run
-  if (waitsForCache(run, address, first, last)) return boundMs('neighbor-cache')
   const recent = momentsAround(run, first.clockMs, last)
   const single = singleFaultBound(recent, first)
   const healthy = options.nodes.filter(node => isHealthy(node, first))
@@ -71,17 +71,34 @@ function singleFaultBound(recent: readonly Moment[], first: Moment): string | un
   return hasEnded && OF_NETWORK.includes(fault.kind) ? 'served-return' : undefined
 }
 
-/** The client's entry went wrong when its connections began to fail. Other nodes may have become able since. */
-function waitsForCache(run: Run, address: string, first: Moment, last: Moment): boolean {
+/** A client that has missed the gratuitous packets waits for their next repetition, or else for its entry to expire. */
+function withCacheMs(failoverMs: number, run: Run, address: string, first: Moment, last: Moment): number {
+  // The entry went wrong when connections began to fail. Other nodes may have become able since.
   const served = run.moments.findLastIndex(({ clockMs, connects }) => clockMs < first.clockMs && connects[address])
   const failedMs = Math.max(run.moments[served + 1]!.clockMs, first.clockMs - boundMs('neighbor-cache'))
-  const recent = momentsAround(run, failedMs, last)
+  if (!mayHaveMissedPackets(momentsAround(run, failedMs, last), address)) return failoverMs
+  const outage = run.moments.slice(run.moments.indexOf(first), run.moments.indexOf(last) + 1)
+  const repeats = last.announcers[address]!.some(node => outage.every(moment => isSureOwner(node, moment, run)))
+  // Each repetition comes half as late again as the one before.
+  const repetitionMs = failoverMs + (first.clockMs - run.moments[served + 1]!.clockMs) / 2
+  return Math.min(boundMs('neighbor-cache'), repeats ? repetitionMs : Infinity)
+}
+
+function isSureOwner(node: string, moment: Moment, { options, apiNode }: Run): boolean {
+  const { faults } = moment
+  const reached = options.nodes.filter(other => isHealthy(other, moment) && faults.reach(node, other))
+  return 2 * reached.length > options.nodes.length && faults.reachesApi(node, apiNode) && !mayMissChanges(node, moment)
+}
+
+function mayHaveMissedPackets(recent: readonly Moment[], address: string): boolean {
   const faults = faultsIn(recent)
   const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
   const hidesSecondOwner =
     faults.some(({ towards }) => towards !== undefined) &&
     recent.some(one => (one.announcers[address]?.length ?? 0) > 1)
-  return (hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && Boolean(last.announcers[address]?.length)
+  return (
+    (hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && Boolean(recent.at(-1)!.announcers[address]?.length)
+  )
 }
 
 /** Those of an outage, and of the time before it in which its cause may lie. */

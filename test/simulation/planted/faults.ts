@@ -82,6 +82,13 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     during: ['partition', 'one-way-loss', 'link-down'],
   },
   {
+    name: 'a client that misses the first gratuitous packets gets no more',
+    file: 'protocols/responder/late-repetitions.ts',
+    change: ['this.#nextRound.add(key)', 'void key'],
+    breaks: 'served',
+    during: ['reboot'],
+  },
+  {
     name: 'clients move while a speaker is frozen',
     file: 'control/speaker/takeover/absences.ts',
     change: ['if (limitMs === 0) return stopped', 'return stopped'],
@@ -101,7 +108,7 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     file: 'control/speaker/announce/outage.ts',
     change: ['if (owner === undefined || this.#staleness === undefined) return undefined', 'return undefined'],
     breaks: 'one-owner-outdated',
-    during: ['watches-lag', 'api-unreachable'],
+    during: ['node-excluded'],
   },
 ]
 
