@@ -39,6 +39,8 @@ guarantee('endpoints-removed', (breaks, holds) => {
   holds('the option is off', [dies, used(60)], { simulated })
   holds('the API server was on that node', [dies, used(60)], { ...enabled, apiNode: third })
   holds('another speaker is frozen', [dies, during(29, 60, 'speaker-frozen', [second]), used(60)], enabled)
+  const cutOff = during(25, 31, 'partition', [third], [first, second])
+  holds('it was cut off before it died', [cutOff, dies, used(60)], enabled)
   const hangs = during(30, 60, 'node-hangs', [third])
   holds('the Pod of a hung node is used for 5 s', [hangs, used(35)], enabled)
   breaks('it is used for 7 s', [hangs, used(37)], enabled)

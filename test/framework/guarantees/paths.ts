@@ -66,7 +66,7 @@ function hasOnlyFaultsOn(dead: string, moment: Moment, { options, apiNode }: Run
   )
 }
 
-/** For each moment: whether all speakers had probed the node in good health, before the faults that it has now. */
+/** For each moment: whether the node's present faults hit it in good health, and no documented limit applies. */
 function wasKnownAlive(node: string, { moments, options }: Run): boolean[] {
   const isFaulty = ({ faults }: Moment) =>
     faults.all.some(({ kind, on }) => !HARMLESS.includes(kind) && on.includes(node))
@@ -78,7 +78,9 @@ function wasKnownAlive(node: string, { moments, options }: Run): boolean[] {
   let isKnown = false
   return moments.map((moment, i) => {
     if (!isFaulty(moment)) isKnown = isEstablished[i]!
-    else if (moment.event?.kind === 'speaker' && moment.event.node !== node) isKnown = false
+    // A new speaker has never probed the node. Behind a partition, kubelet sets the Pods ready again for good.
+    const hasNewSpeaker = moment.event?.kind === 'speaker' && moment.event.node !== node
+    if (hasNewSpeaker || moment.faults.hit(node, 'partition', 'one-way-loss')) isKnown = false
     return isKnown
   })
 }
