@@ -55,6 +55,19 @@ for (const [nodes, ms] of [
     await trial.within(2000, () => usesOnly(trial, trial.except('node1')))
   })
 
+for (const without of [[], ['quiet-takeover']] as const)
+  test(`a client that is cut off while a node boots follows within 8 s${without.length ? ', without quiet takeover' : ''}`, async () => {
+    const trial = await Trial.start(3, { services, without })
+    const { owners } = trial
+    // kube-proxy is ready first, so the new speaker never sees another owner.
+    const startSpeaker = trial.fault('speaker-killed', ['node1'])
+    await trial.during(15_000, 'reboot', ['node1'])
+    await trial.world.run(5000)
+    startSpeaker()
+    await trial.during(12_000, 'partition', ['client'], trial.nodes)
+    await trial.within(8000, () => trial.used.join() === owners.join())
+  })
+
 test('the intervals grow, and the repetitions end after two minutes', async () => {
   const trial = await Trial.start(3, { services })
   const times = broadcastsOf(trial, 'node2')

@@ -89,8 +89,10 @@ export class Layer2Protocol implements AnnounceProtocol {
   planner(state: ClusterState): AnnouncePlanner {
     const planner = new Layer2Planner(state)
     const local = this.#local()
-    const { node, takeovers, outage, unanswered } = this.#options
+    const { node, takeovers, outage, unanswered, lifecycle } = this.#options
     const review = takeovers?.review(state)
+    // The first addresses of a speaker come from other nodes, although it has never decided that they own them.
+    const joinsOthers = lifecycle?.conduct.reclaims && !state.isColdStart
     const announcementOf = ({ addresses, pool }: Admitted, { interfaces, warnings }: Layer2Decision): Announcement => {
       const announced = announceOn(addresses, interfaces, local, node)
       return {
@@ -106,7 +108,9 @@ export class Layer2Protocol implements AnnounceProtocol {
         unanswered?.note(admitted, decision, this.#announced.has(key))
         if (decision.announces || unanswered?.has(key)) {
           const wasInterimOwner = this.isInterimOwner(key)
-          if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true
+          const isNew = !this.#announced.has(key)
+          if (review?.announces(admitted, isNew)) this.#dirty = true
+          if (isNew && joinsOthers) this.#elsewhere.notify(key)
           if (wasInterimOwner && !this.isInterimOwner(key)) this.#listeners.notify(key)
           // Previous owners may come later in the election, and their changes end a quiet takeover.
           const dependsOn = takeovers?.previousOwnersOf(key).length ? 'all' : decision.dependsOn
@@ -228,7 +232,7 @@ export class Layer2Protocol implements AnnounceProtocol {
     return this.#listeners.add(listener)
   }
 
-  /** Called with a Service after each decision that another node announces it. */
+  /** Called with a Service after each decision that another node announces it, or did while this speaker was absent. */
   onAnnouncedElsewhere(listener: (service: string) => void): () => void {
     return this.#elsewhere.add(listener)
   }
