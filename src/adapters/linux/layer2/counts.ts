@@ -3,11 +3,16 @@ import { type Counter, type Gauge, LAYER2_METRICS, type Metrics } from '../../..
 import { MAX_ADDRESSES } from '../../../protocols/node-responder/index.ts'
 import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from '../../../protocols/responder/index.ts'
 
+/** Series outlive the announcement, to show what a former owner did. But a large pool has ever new addresses. */
+const MAX_FORMER_ADDRESSES = 1000
+
 export class CountCollector {
   /** Shared with the worker. */
   readonly counts = new Uint32Array(new SharedArrayBuffer(4 * COUNTERS * MAX_ADDRESSES))
   /** The counts that are in the metrics already. */
   readonly #reported = new Uint32Array(COUNTERS * MAX_ADDRESSES)
+  /** The addresses that have series, the one that was last counted at the end. */
+  readonly #counted = new Set<string>()
   readonly #counters: Counter[] = []
   readonly #lastGratuitous: Gauge
   readonly #now: () => number
@@ -34,6 +39,21 @@ export class CountCollector {
       this.#counters[index % COUNTERS]!.inc({ ip }, (count - reported) >>> 0)
       if (index % COUNTERS === GRATUITOUS) this.#lastGratuitous.set(Math.floor(this.#now() / 1000), { ip })
       this.#reported[index] = count
+      this.#counted.delete(ip)
+      this.#counted.add(ip)
+    }
+    this.#removeOldSeries(texts)
+  }
+
+  #removeOldSeries(texts: readonly string[]): void {
+    const limit = texts.length + MAX_FORMER_ADDRESSES
+    if (this.#counted.size <= limit) return
+    const current = new Set(texts)
+    for (const ip of this.#counted) {
+      if (current.has(ip)) continue
+      for (const metric of [...this.#counters, this.#lastGratuitous]) metric.remove({ ip })
+      this.#counted.delete(ip)
+      if (this.#counted.size <= limit) return
     }
   }
 }
