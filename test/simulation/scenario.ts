@@ -109,7 +109,7 @@ function setupOf(dice: Dice, seed: number, isLarge: boolean): Setup {
   const timing =
     without.includes('heartbeats') || dice.chance(0.88)
       ? {}
-      : dice.pick([{ fastFailover: true }, { detectionSeconds: 2 }])
+      : dice.pick([{ fastFailover: true }, { detectionSeconds: 2 }, { detectionSeconds: 4 }])
   const peered = dice.chance(0.3) ? [dice.pick(nodes)] : nodes
   const flags = ['--gratuitous-arp-interval=30s', '--drain-cordoned', '--bgp-shutdown-grace=500ms']
   // With more addresses, this limit would decide how long a failover takes.

@@ -55,6 +55,8 @@ guarantee('served', (breaks, holds) => {
   ]
   holds('the client leaves a hung node after 4 s', stays(34), { simulated })
   breaks('it stays for 6 s, although that node still forwards', stays(36), { simulated })
+  breaks('the detection time does not add to that', stays(36), { simulated, detectionSeconds: 4 })
+  holds('unless it is longer', stays(36), { simulated, detectionSeconds: 6 })
   const formerOwner = [paths(1, [first], NODES), announced(30, second)]
   breaks('the client stays with a node that has given the address up', formerOwner, { simulated })
   holds('the speaker of that node is frozen', [during(29, 121, 'speaker-frozen', [first]), ...formerOwner], {

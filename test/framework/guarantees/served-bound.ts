@@ -51,7 +51,11 @@ function failoverBoundMs(run: Run, { service }: Subject, first: Moment, last: Mo
   const isMeasurable = simulated !== undefined || service.policy === 'Local'
   if (single === undefined || !hasWitness || !isMeasurable)
     return boundMs('served') + detectionMs(run) + furtherLosses * boundMs('unconfirmed')
-  const singleMs = boundMs(single) + detectionMs(run)
+  // The others probe a silent node while the detection time runs.
+  const singleMs =
+    single === 'served-hang'
+      ? Math.max(boundMs(single), boundMs('served-crash') + detectionMs(run))
+      : boundMs(single) + detectionMs(run)
   // A node that boots before it is given up keeps its clients, which wait for kube-proxy.
   const bootsEarly = recent.some(
     ({ event, clockMs }) =>
