@@ -2,7 +2,7 @@
 
 import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
+import { canServe, hasRules, isHealthy, isOutdated, isResponsive, mayHaveWrongRules, passesCheck } from './health.ts'
 import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subject, settleMs } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
@@ -62,10 +62,7 @@ function served(run: Run, { service, address }: Subject): Judge {
       service.protocol === 'layer2' && (service.policy === 'Cluster' || moment.endpoints[service.name]?.includes(node))
     if (able.length === 0 || connected.some(node => isOutdated(node, service, moment) && isElectable(node)))
       return undefined
-    const showsHealth = run.options.hasHealthPort && able.some(node => passesCheck(node, moment))
-    const hasWrongRules = (node: string) =>
-      hasRules(node, moment) ? nodes[node]!.proxyView.missed.includes(service.name) : !showsHealth
-    const isKubeProxyWrong = announcers[address]?.some(hasWrongRules) ?? false
+    const isKubeProxyWrong = announcers[address]?.some(node => mayHaveWrongRules(node, service, able, moment, run))
     const although = `although ${able.join(', ')} can serve it`
     const owesRoute = (node: string) =>
       service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0

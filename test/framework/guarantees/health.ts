@@ -39,6 +39,21 @@ export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
   return (clockMs >= syncedAt || clockMs < trustedUntil) && (clockMs >= noHealthPortAt || clockMs >= portSeenUntil)
 }
 
+/**
+ * Whether kube-proxy may drop the node's connections, and its speaker cannot know that or has nobody to leave them to.
+ * `able` are the nodes that can serve.
+ */
+export function mayHaveWrongRules(
+  node: string,
+  { name }: WatchedService,
+  able: readonly string[],
+  moment: Moment,
+  { options }: Header,
+): boolean {
+  if (hasRules(node, moment)) return moment.nodes[node]!.proxyView.missed.includes(name)
+  return !options.hasHealthPort || !able.some(other => passesCheck(other, moment))
+}
+
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {
   const { faults, endpoints } = moment
   const isUsable = (other: string) =>

@@ -1,7 +1,15 @@
 /** The guarantees about the paths that new connections can take. Only the simulation records these. */
 import { HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasHeartbeats, hasRules, isHealthy, isOutdated, passesCheck, reachesRouter } from './health.ts'
+import {
+  canServe,
+  hasHeartbeats,
+  isHealthy,
+  isOutdated,
+  mayHaveWrongRules,
+  passesCheck,
+  reachesRouter,
+} from './health.ts'
 import { byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { canWithdraw } from './stops.ts'
@@ -15,10 +23,8 @@ export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
   return (moment, i) => {
     const able = options.nodes.filter(node => canServe(node, service, moment, run))
     if (able.length === 0) return undefined
-    const showsHealth = options.hasHealthPort && able.some(node => passesCheck(node, moment))
     const couldKnow = (node: string) =>
-      !isOutdated(node, service, moment) &&
-      (hasRules(node, moment) ? !moment.nodes[node]!.proxyView.missed.includes(service.name) : showsHealth)
+      !isOutdated(node, service, moment) && !mayHaveWrongRules(node, service, able, moment, run)
     const paths = moment.paths[address] ?? []
     return options.nodes
       .filter(node => paths.some(({ via }) => via === node) && !paths.some(({ via, works }) => via === node && works))

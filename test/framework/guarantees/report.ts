@@ -102,5 +102,6 @@ function describe(event: Event): string {
 function describePaths(paths: readonly Path[]): string {
   const failing = paths.filter(({ works }) => !works).map(({ via, pod = 'no Pod' }) => `${via} to ${pod}`)
   const hops = new Set(paths.map(({ via }) => via))
-  return `by [${[...hops]}], ${failing.length} of ${paths.length} paths fail${failing.length === 0 ? '' : `: ${failing.join(', ')}`}`
+  const summary = `by [${[...hops]}], ${failing.length} of ${paths.length} paths fail`
+  return failing.length === 0 ? summary : `${summary}: ${failing.join(', ')}`
 }

@@ -85,7 +85,7 @@ function inMinority(node: string, run: Run): boolean[] {
   })
 }
 
-/** For each moment: whether `node` has seen the present Pod of the other speaker run. A crash leaves that Pod in place. */
+/** For each moment: whether `node` has seen the other speaker's present Pod run. A crash leaves the Pod in place. */
 function countsAsVoter(other: string, node: string, { moments, apiNode }: Run): boolean[] {
   let hasSeen = true
   return throughout(moments, [boundMs('established'), 0], moment => {

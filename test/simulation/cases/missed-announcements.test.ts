@@ -56,7 +56,7 @@ for (const [nodes, ms] of [
   })
 
 for (const without of [[], ['quiet-takeover']] as const)
-  test(`a client that is cut off while a node boots follows within 8 s${without.length ? ', without quiet takeover' : ''}`, async () => {
+  test(`a client that misses a boot follows in 8 s${without.length ? ', without quiet takeover' : ''}`, async () => {
     const trial = await Trial.start(3, { services, without })
     const { owners } = trial
     // kube-proxy is ready first, so the new speaker never sees another owner.
