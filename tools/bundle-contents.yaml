@@ -201,6 +201,7 @@ return-path:
   - control/node-agent/ping
   - control/node-agent/return-path
   - control/shared
+  - control/shared/cluster-use
   - control/shared/node-verdict
   - core
   - core/ip
