@@ -21,7 +21,7 @@ import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { MACHINES, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { sh } from '../framework/lab/commands.ts'
 import type { Frr } from '../framework/routers/frr.ts'
-import { clientBehindRouter, OpenConnections } from '../framework/traffic/connections/index.ts'
+import { clientBehindRouter, noneBreaks, OpenConnections } from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
 import { echoServers, webServers } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
@@ -73,7 +73,7 @@ describe('the node agent behind a firewall', () => {
         t.after(() => open.close())
         const { code, stderr } = await move('echo', 'node1')
         assert.deepEqual([code, stderr], [0, ''])
-        assert.deepEqual(await open.count(), { alive: 100, broken: 0, hung: 0 })
+        await noneBreaks(open)
       })
 
       if (name === 'ufw')

@@ -5,7 +5,6 @@
 
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
-import type { Host } from '../../src/lab/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import {
   addressesOf,
@@ -14,6 +13,7 @@ import {
   emptyCluster,
   kubectl,
   metallbctl,
+  mustRunMetallbctl,
   node,
   owner,
   plan,
@@ -24,7 +24,12 @@ import { faults } from '../framework/kubernetes/faults.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
 import { machine, signalOn } from '../framework/kubernetes/machine.ts'
 import type { Frr } from '../framework/routers/frr.ts'
-import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
+import {
+  noneBreaks,
+  type OpenConnections,
+  openBehindRouter,
+  repeatResolution,
+} from '../framework/traffic/connections/index.ts'
 import { until } from '../framework/until.ts'
 import { ECHO_CONTAINER, echoServers, workloadYaml } from '../framework/workloads/index.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
@@ -37,43 +42,26 @@ const LINGERING = workloadYaml('DaemonSet', 'lingering', {
   containers: [{ ...ECHO_CONTAINER, lifecycle: { preStop: { sleep: { seconds: 300 } } } }],
 })
 
-async function ctl(...args: string[]): Promise<string> {
-  const { code, stdout, stderr } = await metallbctl(...args)
-  assert.equal(code, 0, stdout + stderr)
-  return stdout
-}
-
-const move = (service: string, to: string) => ctl('move', 'service', `default/${service}`, '--to', to)
+const move = (service: string, to: string) => mustRunMetallbctl('move', 'service', `default/${service}`, '--to', to)
 
 async function isOwnedBy(service: string, ...nodes: string[]): Promise<void> {
   const [address] = await addressesOf(service)
   await until(async () => nodes.includes((await owner(address!)) ?? ''), `${service} to be on ${nodes.join(' or ')}`)
 }
 
-async function noneBreaks(...all: OpenConnections[]): Promise<void> {
-  for (const open of all) assert.deepEqual(await open.count(), { alive: 100, broken: 0, hung: 0 }, open.errors.join())
-}
-
 describe('keeping connections', () => {
   let frr: Frr
-  let client: Host
 
   async function openTo(t: TestContext, ...services: string[]): Promise<OpenConnections> {
     const addresses = (await Promise.all(services.map(addressesOf))).flat()
     t.after(repeatResolution(plan, addresses))
-    const open = await OpenConnections.open(client, addresses)
-    t.after(() => {
-      open.close()
-      t.diagnostic(`longest delay ${open.longestDelayMs} ms`)
-    })
-    return open
+    return openBehindRouter(t, plan, addresses)
   }
 
   before(async () => {
     await emptyCluster()
     await applyComponent('keep-connections')
     frr = await startDualStackRouter()
-    client = await clientBehindRouter(plan)
     await configure(DUAL_STACK_POOLS + echoServers('echo', { 'kubernetes.io/hostname': 'node1' }) + LINGERING)
     for (const app of ['echo', 'lingering'])
       await kubectl('rollout', 'status', '--namespace=default', `daemonset/${app}`)
@@ -97,11 +85,11 @@ describe('keeping connections', () => {
       if (to === 'node2') all.push(await openTo(t, 'lan', 'lan-local'))
       await noneBreaks(...all)
     }
-    const output = await ctl('drain', 'node3')
+    const output = await mustRunMetallbctl('drain', 'node3')
     t.diagnostic(output)
     assert.match(output, /default\/lan +192\.168\.10\.\d+ +25\n/)
     await noneBreaks(...all)
-    await ctl('undrain', 'node3')
+    await mustRunMetallbctl('undrain', 'node3')
     await noneBreaks(...all)
   })
 
@@ -128,9 +116,9 @@ describe('keeping connections', () => {
     assert.match(`${code} ${stderr}`, /^1 .*still waiting for 100 connections through node3 to end/)
     const open = await openTo(t, 'lan', 'bgp')
     old.close()
-    assert.match(await ctl('drain', 'node3', '--wait-for-connections'), /no connection passes through it/)
+    assert.match(await mustRunMetallbctl('drain', 'node3', '--wait-for-connections'), /no connection passes through it/)
     await faults.during('reboot', 'node3', () => noneBreaks(open))
-    await ctl('undrain', 'node3')
+    await mustRunMetallbctl('undrain', 'node3')
     await isOwnedBy('lan', 'node3')
     await isRoutedTo(frr, 'bgp', NODES)
     await noneBreaks(open)

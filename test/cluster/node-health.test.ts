@@ -12,6 +12,7 @@ import {
   kube,
   kubectl,
   metallbctl,
+  mustRunMetallbctl,
   node,
   owner,
   reach,
@@ -69,12 +70,6 @@ async function withoutFirstSync(work: () => Promise<void>): Promise<void> {
   const setRules = (json: string) => kubectl('patch', role, '--type=merge', `--patch={"rules":${json}}`)
   await setRules(rules.replace('endpointslices', 'none'))
   await work().finally(() => setRules(rules))
-}
-
-async function mustSucceed(...args: string[]): Promise<string> {
-  const { code, stdout, stderr } = await metallbctl(...args)
-  assert.equal(code, 0, stdout + stderr)
-  return stdout
 }
 
 describe('the health of nodes', () => {
@@ -148,9 +143,9 @@ describe('the health of nodes', () => {
   test('a Service moves to the node that is preferred, and back', async t => {
     const [service, address] = [serviceOf.get('node1')!, await addressOn('node1')]
     const summary = await noRequestFails(await reachable(service), async () => {
-      await mustSucceed('move', 'service', `default/${service}`, '--to', 'node2')
+      await mustRunMetallbctl('move', 'service', `default/${service}`, '--to', 'node2')
       assert.equal(await owner(address), 'node2')
-      await mustSucceed('move', 'service', `default/${service}`, '--clear')
+      await mustRunMetallbctl('move', 'service', `default/${service}`, '--clear')
       assert.equal(await owner(address), 'node1')
     })
     t.diagnostic(summary)
@@ -161,12 +156,12 @@ describe('the health of nodes', () => {
     const summary = await noRequestFails(addresses, async () => {
       for (const name of NODES) {
         const address = await addressOn(name)
-        await mustSucceed('drain', name)
+        await mustRunMetallbctl('drain', name)
         assert.notEqual(await owner(address), name)
         await kubectl('drain', name, '--ignore-daemonsets')
         await faults.during('reboot', name, () => routerLoses(name))
         await kubectl('uncordon', name)
-        await mustSucceed('undrain', name)
+        await mustRunMetallbctl('undrain', name)
         // The former owner answers for up to 0.4 s more, if the new speaker has asked it to release the address.
         await until(async () => (await owner(address)) === name, `${name} to answer`)
         await webIsRolledOut()

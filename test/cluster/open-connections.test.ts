@@ -9,8 +9,8 @@ import { faults } from '../framework/kubernetes/faults.ts'
 import { install } from '../framework/kubernetes/installation.ts'
 import { signalOn } from '../framework/kubernetes/machine.ts'
 import {
-  clientBehindRouter,
-  OpenConnections,
+  noneBreaks,
+  openBehindRouter,
   type Repetition,
   repeatResolution,
 } from '../framework/traffic/connections/index.ts'
@@ -45,14 +45,11 @@ describe('100 open connections by layer 2, with both families and both policies'
   })
 
   async function survive(t: TestContext, how: Repetition, change: () => Promise<void>): Promise<void> {
-    const connections = await OpenConnections.open(await clientBehindRouter(plan), addresses)
-    t.after(() => connections.close())
+    const connections = await openBehindRouter(t, plan, addresses)
     t.after(repeatResolution(plan, addresses, how))
     await change()
     await sleep(AFTERMATH_MS)
-    const counts = await connections.count()
-    t.diagnostic(`${JSON.stringify(counts)}, the slowest echo took ${connections.longestDelayMs} ms`)
-    assert.deepEqual(counts, { alive: 100, broken: 0, hung: 0 }, connections.errors.join('\n'))
+    await noneBreaks(connections)
   }
 
   async function onEachNode(fault: (node: string) => Promise<void>): Promise<void> {
@@ -65,11 +62,7 @@ describe('100 open connections by layer 2, with both families and both policies'
 
   const freeze = (node: string) => faults.during('speaker-frozen', node, () => sleep(FROZEN_MS))
   const kill = (node: string) => faults.during('speaker-killed', node, async () => {})
-
-  async function rollOut(): Promise<void> {
-    await kubectl('rollout', 'restart', 'daemonset/speaker')
-    await rolledOut()
-  }
+  const rollOut = () => faults.during('rollout', [], rolledOut)
 
   for (const [how, router] of [
     ['probe', 'checks its entries'],
@@ -85,19 +78,16 @@ describe('100 open connections by layer 2, with both families and both policies'
     const owners: string[] = []
     for (const address of addresses) owners.push(await until(() => ownerOf(address, client, plan.nodes), 'an owner'))
     const node = owners[0]!
-    const behind = await clientBehindRouter(plan)
     const onNode = addresses.filter((_, i) => owners[i] === node)
     const elsewhere = addresses.filter(address => !onNode.includes(address))
-    const leaving = await OpenConnections.open(behind, onNode, onNode.length)
-    t.after(() => leaving.close())
-    const staying = await OpenConnections.open(behind, elsewhere)
-    t.after(() => staying.close())
+    const leaving = await openBehindRouter(t, plan, onNode, onNode.length)
+    const staying = await openBehindRouter(t, plan, elsewhere)
     const programs = /^kube-proxy |metallb\.js speaker/
     await signalOn(node, programs, 'SIGSTOP')
     t.after(() => signalOn(node, programs, 'SIGCONT'))
     const since = Date.now()
     await until(() => leaving.errors.length === onNode.length, 'the addresses to move')
     t.diagnostic(`they left after ${Date.now() - since} ms`)
-    assert.deepEqual(await staying.count(), { alive: 100, broken: 0, hung: 0 })
+    await noneBreaks(staying)
   })
 })

@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
+import { setTable } from '../framework/faults/network.ts'
 import { addressesOf, podsReady, whyNoLab } from '../framework/lab/harness.ts'
-import { clientBehindRouter, OpenConnections, repeatResolution } from '../framework/traffic/connections/index.ts'
+import { noneBreaks, openBehindRouter, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const MANIFEST = [
-  layer2Yaml('lan', `${SERVICE_RANGE}", "${SERVICE_RANGE6}`),
+  layer2Yaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]),
   podYaml('web', 'web', 'node1'),
   serviceYaml('web', 'web', 'ipFamilyPolicy: RequireDualStack'),
 ].join('')
-const ALL_ALIVE = { alive: 100, broken: 0, hung: 0 }
 
 describe('open connections', { skip: whyNoLab() ?? false }, () => {
   let lab: Lab
@@ -40,11 +40,9 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       addresses.map(address => `neigh flush to ${address}`),
     )
 
-  async function open(t: TestContext): Promise<OpenConnections> {
+  async function open(t: TestContext) {
     await ownerIsBack()
-    const connections = await OpenConnections.open(await clientBehindRouter(lab.plan), addresses)
-    t.after(() => connections.close())
-    return connections
+    return openBehindRouter(t, lab.plan, addresses)
   }
 
   async function routerUses(node: string): Promise<void> {
@@ -68,11 +66,10 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       await begin()
       await interimOwner()
       await flushRouter()
-      const meanwhile = await connections.count()
-      await end()
+      await noneBreaks(connections).finally(end)
       await ownerIsBack()
       await flushRouter()
-      assert.deepEqual([meanwhile, await connections.count()], [ALL_ALIVE, ALL_ALIVE], connections.errors[0])
+      await noneBreaks(connections)
     })
 
   test('behind a switch that drops replies with the MAC of another port, clients get the interim owner', async t => {
@@ -111,17 +108,17 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     })
 
   test('none breaks while a speaker is frozen whose heartbeats a firewall has always dropped', async t => {
-    const nft = (input: string) => must([...inside(lab.netns(owner)), 'nft', '-f', '-'], { input })
     for (const { name } of lab.plan.nodes) await lab.stopSpeaker(name)
-    await nft('table inet firewall { chain output { type filter hook output priority 0; udp dport 7947 drop; }; }')
-    t.after(() => nft('delete table inet firewall'))
+    const node = lab.node(owner)
+    await setTable(node, 'firewall', ['chain output { type filter hook output priority 0; udp dport 7947 drop; }'])
+    t.after(() => setTable(node, 'firewall', []))
     await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
     const connections = await open(t)
     t.after(() => lab.heal())
     freeze()
     await interimOwner()
     await flushRouter()
-    assert.deepEqual(await connections.count(), ALL_ALIVE)
+    await noneBreaks(connections)
   })
 
   test('with --reply-with-previous-mac=false, only a client that asks moves', async t => {
@@ -130,7 +127,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     const connections = await open(t)
     await lab.stopSpeaker(owner)
     const interim = await interimOwner()
-    assert.deepEqual(await connections.count(), ALL_ALIVE)
+    await noneBreaks(connections)
     await flushRouter()
     await routerUses(interim)
     await restart()

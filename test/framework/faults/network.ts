@@ -23,7 +23,7 @@ export async function setArpSuppression(plan: Plan, node: NodePlan, isOn: boolea
 }
 
 /** Replaces a table of nftables on the node. Without chains, the table is deleted. */
-export async function setTable({ netns }: NodePlan, name: string, chains: readonly string[]): Promise<void> {
+export async function setTable({ netns }: { netns: string }, name: string, chains: readonly string[]): Promise<void> {
   const table = chains.length === 0 ? '' : `table inet ${name} {\n${chains.join('\n')}\n}\n`
   const input = `add table inet ${name}\ndelete table inet ${name}\n${table}`
   await must([...inside(netns), 'nft', '-f', '-'], { input })

@@ -1,9 +1,11 @@
 /** The cluster of this test process, which run.ts starts on its client. */
+import assert from 'node:assert/strict'
 import { Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
 import { type PodResource, pods, services } from '../../../src/api/index.ts'
 import { Host, labDirectory, must, type Output, ownerOf, run } from '../../../src/lab/index.ts'
+import { urlOf } from '../traffic/url.ts'
 import { until } from '../until.ts'
 import { planOf } from './setup/start.ts'
 
@@ -48,10 +50,16 @@ export function metallbctl(...args: string[]): Promise<Output> {
   return run([process.execPath, 'bin/metallbctl.js', ...args])
 }
 
+/** Rejects if the command fails. Returns its output. */
+export async function mustRunMetallbctl(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await metallbctl(...args)
+  assert.equal(code, 0, stdout + stderr)
+  return stdout
+}
+
 /** The page at this address; undefined without an answer. */
 export async function get(ip: string, from = client): Promise<string | undefined> {
-  const url = `http://${ip.includes(':') ? `[${ip}]` : ip}`
-  const { stdout } = await from.exec(['curl', '-sgf', '--connect-timeout', '1.5', '--max-time', '10', url])
+  const { stdout } = await from.exec(['curl', '-sgf', '--connect-timeout', '1.5', '--max-time', '10', urlOf(ip)])
   // The web server shows addresses in brackets, and IPv4 addresses mapped to IPv6.
   return stdout.replace(/\[(?:::ffff:)?(.*)\]/, '$1').trim() || undefined
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { type Host, Probe, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
 import { sysctl } from '../lab/commands.ts'
 import { ALL_BY_LAYER_2, poolYaml } from '../workloads/index.ts'
-import { OpenConnections } from './connections/index.ts'
+import { noneBreaks, OpenConnections } from './connections/index.ts'
 
 const CONNECTIONS_EACH = 4
 const DEFAULT_PORTS = '32768 60999'
@@ -39,7 +39,7 @@ export async function underLoad(client: Host, addresses: readonly string[], chan
     await flowing()
     await change()
     await flowing()
-    assert.deepEqual(await held.count(), { alive: opened, broken: 0, hung: 0 }, held.errors.join())
+    await noneBreaks(held)
     const attempts = probes.flatMap(probe => probe.attempts)
     assert.deepEqual(
       attempts.filter(({ error }) => error !== undefined),
