@@ -4,8 +4,8 @@
  */
 
 import assert from 'node:assert/strict'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configurationStates, events, type PodResource, pods } from '../../src/api/index.ts'
@@ -21,9 +21,9 @@ import {
   kubectl,
   NAMESPACE,
   reach,
-  rolledOut,
 } from '../framework/kubernetes/cluster.ts'
 import { faults } from '../framework/kubernetes/faults.ts'
+import { applyComponent } from '../framework/kubernetes/installation.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
@@ -55,20 +55,6 @@ const MANIFEST = [
   ...ON_LAN.map(name => dualStackService(name, 'survivor', 'lan')),
   dualStackService('routed', 'survivor', 'bgp'),
 ].join('')
-
-/** Installs the native flavour with the addition, as the guide says. */
-async function installWithOption(): Promise<void> {
-  const folder = join(dir, 'dead-node')
-  const kustomization = {
-    resources: [relative(folder, 'deploy/native')],
-    components: [relative(folder, 'deploy/fast-endpoint-removal')],
-  }
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, 'kustomization.yaml'), JSON.stringify(kustomization))
-  await emptyCluster()
-  await kubectl('apply', '-k', folder)
-  await rolledOut()
-}
 
 const webPods = () => kube.list(pods, { namespace: 'default', labelSelector: 'app=survivor' })
 const readiness = ({ status }: PodResource) => status?.conditions?.find(({ type }) => type === 'Ready')
@@ -102,9 +88,10 @@ describe('fast endpoint removal', () => {
   let announced: string[]
 
   before(async () => {
+    await emptyCluster()
     // Controllers stay off the node of the API server, which no test can cut off.
     await kubectl('cordon', 'node1')
-    await installWithOption().finally(() => kubectl('uncordon', 'node1'))
+    await applyComponent('fast-endpoint-removal').finally(() => kubectl('uncordon', 'node1'))
     frr = await startDualStackRouter()
     await configure(MANIFEST)
     await kubectl('rollout', 'status', '--namespace=default', 'daemonset/survivor')

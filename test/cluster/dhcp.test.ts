@@ -23,7 +23,7 @@ import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
 import { DhcpScene, dhcpPoolYaml } from '../framework/lab/dhcp-lab.ts'
 import { answersAlone } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
-import { webServers } from '../framework/workloads/index.ts'
+import { resourceYaml, webServers } from '../framework/workloads/index.ts'
 import { Audit } from './audit.ts'
 
 const WITHOUT_DHCP = releaseAt('910fd07')
@@ -44,8 +44,7 @@ describe('addresses by DHCP', () => {
 
   async function announceFrom(node: string): Promise<string> {
     const spec = { nodeSelectors: [{ matchLabels: { 'kubernetes.io/hostname': node } }] }
-    const metadata = { name: 'lan', namespace: NAMESPACE }
-    await configure(JSON.stringify({ apiVersion: 'metallb.io/v1beta1', kind: 'L2Advertisement', metadata, spec }))
+    await configure(resourceYaml('L2Advertisement', 'lan', spec))
     const { web = '' } = await scene.served(1)
     await answersAlone(node, web)
     return web

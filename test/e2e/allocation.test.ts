@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { after, before, describe, test } from 'node:test'
-import { pods, type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
+import { pods, services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, nodeCommand, startLab, waitFor } from '../../src/lab/index.ts'
-import { whyNoLab } from '../framework/lab/harness.ts'
+import { ipsOf, whyNoLab } from '../framework/lab/harness.ts'
 import { poolYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -99,8 +99,4 @@ async function startSecond(lab: Lab) {
     if (child.exitCode === null) await once(child, 'exit')
   }
   return { log: () => log, stop }
-}
-
-function ipsOf({ status }: ServiceResource): string[] {
-  return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
 }

@@ -5,10 +5,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
+import { services } from '../../src/api/kubernetes/index.ts'
 import type { ServiceJson } from '../../src/apps/cli/plan.ts'
 import { type Lab, programFile, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { addressOf, ipsOf, podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -65,10 +65,7 @@ describe('metallbctl plan', { skip }, () => {
     )
     await matchesCluster(first)
     await lab.apply(`${local}${serviceYaml('late', 'web')}`)
-    await waitFor(
-      async () => ipsOf(await lab.kube.get(services, { namespace: 'default', name: 'api' })).length > 0,
-      'api to have an address',
-    )
+    await addressOf(lab, 'api')
     const second = plan()
     const late = second.find(({ name }) => name === 'late')!
     assert.deepEqual([late.addresses, late.reasons[0]!.code], [[], 'poolFull'])
@@ -84,7 +81,3 @@ describe('metallbctl plan', { skip }, () => {
     await matchesCluster(third)
   })
 })
-
-function ipsOf({ status }: ServiceResource): string[] {
-  return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
-}

@@ -6,8 +6,9 @@
  *                    ├─ b1 10.3.0.1 ─┬─ node2, node3  lose its carrier.
  *                    └─ b2 10.4.0.1 ─┘
  */
-import { inside, type Lab, must } from '../../src/lab/index.ts'
+import type { Lab } from '../../src/lab/index.ts'
 import { ip } from '../../src/lab/network.ts'
+import { sysctl } from '../framework/lab/commands.ts'
 import { BFD_MS, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
 
@@ -141,9 +142,9 @@ export class Racks {
     this.#routers.set(name, new Frr({ netns, config: routerConfig(n), forwards: true, bfdIntervalMs: BFD_MS }))
   }
 
-  #settings(netns: string): Promise<string> {
+  #settings(netns: string): Promise<void> {
     const all = ['rp_filter=0', 'ignore_routes_with_linkdown=1'].map(setting => `conf.all.${setting}`)
     const settings = ['ip_forward=1', 'fib_multipath_hash_policy=1', 'conf.default.rp_filter=0', ...all]
-    return must([...inside(netns), 'sysctl', '-qw', ...settings.map(setting => `net.ipv4.${setting}`)])
+    return sysctl({ netns }, ...settings.map(setting => `net.ipv4.${setting}`))
   }
 }

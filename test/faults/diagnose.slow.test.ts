@@ -1,23 +1,20 @@
 /** `metallbctl diagnose`, run once, names the phase and the cause of a real fault of every kind. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { eventually } from '../framework/eventually.ts'
 import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { CATALOGUE } from './catalogue.ts'
-import { askOnce, HEALTHY, type Outcome, tryFault } from './fault.ts'
+import { becomesHealthy, expectRight, tryFault } from './fault.ts'
 import { buildLabScene, type LabScene } from './scene.ts'
 
 describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let scene: LabScene
-  const expectRight = ({ isRight, verdict }: Outcome) => assert.ok(isRight, JSON.stringify(verdict))
-  const becomesHealthy = () =>
-    eventually(async () => expectRight(await askOnce(scene, ['service', 'default/web'], HEALTHY)))
+  const webIsHealthy = () => becomesHealthy(scene, 'service', 'default/web')
 
   before(async () => {
     scene = await buildLabScene('typical')
-    await becomesHealthy()
+    await webIsHealthy()
   })
   after(() => scene?.close())
 
@@ -30,5 +27,5 @@ describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalle
     for (const { verdict } of all) assert.match(verdict.status, /fail|unknown/, verdict.summary)
   })
 
-  test('all faults are repaired again', becomesHealthy)
+  test('all faults are repaired again', webIsHealthy)
 })

@@ -11,7 +11,7 @@ import { whyNoLab } from '../framework/lab/harness.ts'
 import { BIRD } from '../framework/routers/bird.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 import { peerYaml } from '../framework/workloads/index.ts'
-import { askOnce, HEALTHY, type Outcome } from './fault.ts'
+import { askOnce, becomesHealthy, expectRight, HEALTHY } from './fault.ts'
 import { service } from './objects.ts'
 import { buildLabScene, type LabScene, SERVICES } from './scene.ts'
 import { hasAddress } from './symptoms.ts'
@@ -24,16 +24,12 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
   })
   after(() => scene?.close())
 
-  const expectRight = ({ isRight, verdict }: Outcome) => assert.ok(isRight, JSON.stringify(verdict))
-  /** Status objects and the speakers' lists of members follow a start or a repair later than the traffic does. */
-  const becomesHealthy = (...words: string[]) =>
-    eventually(async () => expectRight(await askOnce(scene, words, HEALTHY)))
-
   for (const service of SERVICES)
-    test(`nothing is wrong with the healthy Service ${service}`, () => becomesHealthy('service', `default/${service}`))
+    test(`nothing is wrong with the healthy Service ${service}`, () =>
+      becomesHealthy(scene, 'service', `default/${service}`))
 
   for (const words of [['node', 'node1'], ['peer', 'tor'], ['config']])
-    test(`nothing is wrong with ${words.join(' ')}`, () => becomesHealthy(...words))
+    test(`nothing is wrong with ${words.join(' ')}`, () => becomesHealthy(scene, ...words))
 
   for (const [protocol, service] of Object.entries({ arp: 'web', ndp: 'six' }))
     test(`probe ${protocol} names the MAC of the owner`, async () => {

@@ -1,5 +1,7 @@
 /** A fault of the catalogue, and whether `metallbctl diagnose` names it when it is run once. */
+import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { eventually } from '../framework/eventually.ts'
 import type { Diagnosis, Scene, Undo } from './scene.ts'
 import { requestFails, type Symptom } from './symptoms.ts'
 
@@ -73,6 +75,15 @@ export async function askOnce(scene: Scene, words: readonly string[], expected: 
     says.test(verdict.summary) &&
     advises.test([verdict.summary, ...adviceIn(verdict)].join('\n'))
   return { isRight, verdict, checks, tookMs: performance.now() - start }
+}
+
+export function expectRight({ isRight, verdict, checks }: Outcome): void {
+  assert.ok(isRight, JSON.stringify({ verdict, checks }))
+}
+
+/** Status objects and the speakers' lists of members follow a start or a repair later than the traffic does. */
+export function becomesHealthy(scene: Scene, ...words: string[]): Promise<void> {
+  return eventually(async () => expectRight(await askOnce(scene, words, HEALTHY)))
 }
 
 export function adviceIn({ fix, candidates = [], outside = [] }: Diagnosis['verdict']): string[] {

@@ -1,14 +1,14 @@
 /** BFD for BGP sessions with FRR and BIRD. Each side must detect a failure long before the hold time. */
 import assert from 'node:assert/strict'
-import { after, before, type TestContext, test } from 'node:test'
+import { after, before, test } from 'node:test'
 import { LinuxLiveness } from '../../src/adapters/linux/index.ts'
 import { systemClock as clock } from '../../src/adapters/system/clock.ts'
 import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
-import { must, waitFor } from '../../src/lab/index.ts'
+import { waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { birdRouter } from '../framework/routers/bird.ts'
-import { BFD_ROUTERS, besideRouter, has, plain, running } from './bgp-scene.ts'
+import { BFD_ROUTERS, besideRouter, dropPackets, has, plain, running } from './bgp-scene.ts'
 import { aPeer, type BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-bfd-${process.pid}`
@@ -55,7 +55,7 @@ besideRouter('BFD for BGP', NETNS, () => {
       speaker.peer(PEER)
       await has(router, 'ipv4', [PREFIX])
       await bfdUp()
-      const stopDropping = await dropSentPackets(t)
+      const stopDropping = await dropPackets(t, 'ip', 'chain c { type filter hook output priority 0; drop; };')
       await has(router, 'ipv4', [])
       await stopDropping()
       await has(router, 'ipv4', [PREFIX])
@@ -72,17 +72,3 @@ besideRouter('BFD for BGP', NETNS, () => {
     assert.deepEqual(downs(speaker), [])
   })
 })
-
-/** Drops all packets that we send, until the returned function is called. */
-async function dropSentPackets(t: TestContext): Promise<() => Promise<void>> {
-  await must(['nft', '-f', '-'], {
-    input: 'table ip silence { chain c { type filter hook output priority 0; drop; }; }\n',
-  })
-  let isDropping = true
-  const stop = async () => {
-    if (isDropping) await must(['nft', 'delete', 'table', 'ip', 'silence'])
-    isDropping = false
-  }
-  t.after(stop)
-  return stop
-}

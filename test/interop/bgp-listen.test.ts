@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { parseAddress } from '../../src/core/ip/index.ts'
-import { must, run, waitFor } from '../../src/lab/index.ts'
+import { run, waitFor } from '../../src/lab/index.ts'
 import { type Frr, frrRouter } from '../framework/routers/frr.ts'
 import { OURS } from '../framework/routers/router.ts'
-import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
+import { besideRouter, dropPackets, has, plain, ROUTERS, running } from './bgp-scene.ts'
 import { aPeer } from './speaker.ts'
 
 const NETNS = `bgp-listen-${process.pid}`
@@ -123,17 +123,10 @@ besideRouter('BGP sessions that routers open', NETNS, () => {
 })
 
 /** Drops BGP messages but no TCP handshakes, until the returned function is called. */
-async function dropBgpMessages(t: TestContext): Promise<() => Promise<void>> {
+function dropBgpMessages(t: TestContext): Promise<() => Promise<unknown>> {
   const drops = ['sport', 'dport'].map(port => `tcp ${port} 179 tcp flags & psh == psh drop`).join('; ')
   const chains = ['input', 'output'].map(hook => `chain ${hook} { type filter hook ${hook} priority 0; ${drops}; };`)
-  await must(['nft', '-f', '-'], { input: `table inet bgp_messages { ${chains.join(' ')} }\n` })
-  let isDropping = true
-  const stop = async () => {
-    if (isDropping) await must(['nft', 'delete', 'table', 'inet', 'bgp_messages'])
-    isDropping = false
-  }
-  t.after(stop)
-  return stop
+  return dropPackets(t, 'inet', chains.join(' '))
 }
 
 /** The established BGP connections of this network namespace, as printed by ss. */

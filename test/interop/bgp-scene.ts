@@ -1,6 +1,6 @@
 /** The common setup of tests with one router. */
-import { after, before, describe } from 'node:test'
-import { waitFor } from '../../src/lab/index.ts'
+import { after, before, describe, type TestContext } from 'node:test'
+import { must, waitFor } from '../../src/lab/index.ts'
 import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
 import { BIRD, birdRouter } from '../framework/routers/bird.ts'
 import { BGPD, frrRouter } from '../framework/routers/frr.ts'
@@ -61,6 +61,19 @@ export async function running<R extends Router>(
 export async function has(router: Router, family: 'ipv4' | 'ipv6', expected: readonly string[]): Promise<void> {
   const same = async () => (await router.prefixes(family)).sort().join() === [...expected].sort().join()
   await waitFor(same, `the ${family} table to be [${expected}]`)
+}
+
+/** Adds these chains of nftables on our side, until the returned function is called or the test ends. */
+export async function dropPackets(
+  t: TestContext,
+  family: 'ip' | 'inet',
+  chains: string,
+): Promise<() => Promise<unknown>> {
+  const table = `table ${family} dropping`
+  await must(['nft', '-f', '-'], { input: `${table} { ${chains} }\n` })
+  const stop = () => must(['nft', `add ${table}; delete ${table}`])
+  t.after(stop)
+  return stop
 }
 
 /** The reason to skip tests with routers, or undefined. */

@@ -1,15 +1,10 @@
 /** Asks `metallbctl diagnose` once about each fault, and about healthy Services before the first and after the last. */
-import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { install } from '../../framework/kubernetes/installation.ts'
-import { askOnce, type Fault, HEALTHY, type Outcome, tryFault } from '../fault.ts'
+import { askOnce, expectRight, type Fault, HEALTHY, tryFault } from '../fault.ts'
 import { type Scene, SERVICES } from '../scene.ts'
 import { whole } from '../symptoms.ts'
 import { buildClusterScene } from './scene.ts'
-
-function expectRight({ isRight, verdict, checks }: Outcome): void {
-  assert.ok(isRight, JSON.stringify({ verdict, checks }))
-}
 
 export function testFaults(faults: readonly Fault[]): void {
   describe('metallbctl diagnose', () => {

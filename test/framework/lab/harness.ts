@@ -1,5 +1,5 @@
 /** Helpers for tests in a lab: skip conditions, and clients that send requests to Services. */
-import { services } from '../../../src/api/index.ts'
+import { type ServiceResource, services } from '../../../src/api/index.ts'
 import { DEMO_MANIFEST, type Host, type Lab, nodeCommand, Probe, waitFor } from '../../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 import { kubectl } from './commands.ts'
@@ -18,11 +18,14 @@ export async function serveDemo(lab: Lab): Promise<{ address: string; owner: str
   return { address, owner: await waitForOwner(lab, address) }
 }
 
+export function ipsOf({ status }: ServiceResource): string[] {
+  return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
+}
+
 /** Waits until the Service has this many addresses, or more. */
 export function addressesOf(lab: Lab, name: string, count = 1): Promise<string[]> {
   return waitFor(async () => {
-    const { status } = await lab.kube.get(services, { namespace: 'default', name })
-    const addresses = (status?.loadBalancer?.ingress ?? []).map(({ ip }) => ip!)
+    const addresses = ipsOf(await lab.kube.get(services, { namespace: 'default', name }))
     return addresses.length >= count && addresses
   }, `an address of ${name}`)
 }
@@ -68,6 +71,11 @@ export async function isAnswered(host: Host, url: string, retryMs = 0): Promise<
 export async function arp(host: Host, address: string): Promise<string[]> {
   const { stdout } = await host.exec(['arping', '-c', '1', '-w', '0.3', '-i', 'eth0', address])
   return [...stdout.matchAll(/from ([0-9a-f:]{17})/g)].map(([, mac]) => mac!)
+}
+
+/** True if exactly one machine replies to an ARP request of the host, and it is one of these. */
+export async function isAnsweredAlone(host: Host, address: string, ...machines: Host[]): Promise<boolean> {
+  return machines.map(({ mac }) => mac).includes((await arp(host, address)).join())
 }
 
 export async function podsReady(lab: Lab, names: readonly string[]): Promise<void> {

@@ -2,15 +2,14 @@
 import assert from 'node:assert/strict'
 import { Probe } from '../../../src/lab/index.ts'
 import { addressesOf, client, configure, kubectl, node, owner, plan, reach, router } from '../kubernetes/cluster.ts'
-import { arp } from '../lab/harness.ts'
+import { isAnsweredAlone } from '../lab/harness.ts'
 import { until } from '../until.ts'
-import { LAYER_2, serviceYaml, webServers } from '../workloads/index.ts'
+import { LAYER_2, SIX_SERVICES, serviceYaml, webServers } from '../workloads/index.ts'
 
-/** With so many, each of three nodes has an address. */
-export const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
-const MANIFEST = [LAYER_2, webServers('web'), ...SERVICES.map(name => serviceYaml(name, 'web'))].join('')
+export const SERVICES = SIX_SERVICES
+const MANIFEST = [LAYER_2, webServers('web'), ...SIX_SERVICES.map(name => serviceYaml(name, 'web'))].join('')
 
-const addresses = async () => (await Promise.all(SERVICES.map(addressesOf))).flat()
+const addresses = async () => (await Promise.all(SIX_SERVICES.map(addressesOf))).flat()
 
 export class Load {
   /** The address of each Service at the start. */
@@ -67,8 +66,7 @@ export class Load {
 }
 
 export async function answersAlone(name: string, address: string): Promise<void> {
-  const isAlone = async () => (await arp(router, address)).join() === node(name).mac
-  await until(isAlone, `${name} alone to answer for ${address}`)
+  await until(() => isAnsweredAlone(router, address, node(name)), `${name} alone to answer for ${address}`)
 }
 
 /** Waits until another node than this one answers for the address, and returns its name. */
