@@ -25,6 +25,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
       'link-flap',
       'drain',
       'delete-node',
+      'power-loss',
       'server-hang',
       'server-power-loss',
     ],

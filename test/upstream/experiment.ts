@@ -26,6 +26,8 @@ const QUIET_MS = 4000
 const MIN_EVENT_MS = 15_000
 /** TCP repeats a segment after about 13 and 26 s, so a connection that is going to be reset has been by then. */
 const MAX_FAULT_SECONDS = 30
+/** A connection that has no echo after this time has met a dead Pod. */
+const OPENING_MS = 1500
 const MAX_RECOVERY_MS = 150_000
 
 export class Experiment {
@@ -58,7 +60,8 @@ export class Experiment {
     let open: OpenConnections | undefined
     try {
       await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event')
-      open = await this.#openConnections()
+      const targets = this.#openTargets()
+      open = await OpenConnections.open(client, targets, targets.length)
       const podsBefore = await this.#pods()
       const startedAt = Date.now()
       let phase: Phase
@@ -67,7 +70,7 @@ export class Experiment {
         await this.#awaitOutcome(event, startedAt, fresh, open)
         const podsAfter = event.countsRestarts ? await this.#pods() : undefined
         phase = this.#phase('event', startedAt, fresh, service => ({
-          open: countLost(open!, this.#addressesOf(service)),
+          open: countLost(open!.states, this.#addressesOf(service)),
           restarts: podsAfter && speakerRestarts(podsAfter, service) - speakerRestarts(podsBefore, service),
         }))
       } catch (error) {
@@ -76,13 +79,29 @@ export class Experiment {
       }
       open.close()
       if (event.repair === undefined) return [phase]
-      const repairedAt = Date.now()
-      await event.repair(scene)
-      await this.#awaitRecovery(fresh)
-      return [phase, this.#phase('return', repairedAt, fresh)]
+      return [phase, await this.#measureReturn(() => event.repair!(scene), fresh)]
     } finally {
       fresh.stop()
       open?.close()
+    }
+  }
+
+  /** Connections that are opened during the fault show what the return breaks. Those to a dead Pod are left out. */
+  async #measureReturn(repair: () => unknown, fresh: NewConnections): Promise<Phase> {
+    const targets = this.#openTargets()
+    const open = await OpenConnections.start(client, targets, targets.length)
+    try {
+      await open.count(OPENING_MS)
+      const wasAlive = open.states.map(({ confirmedAt, error }) => confirmedAt > 0 && error === undefined)
+      const repairedAt = Date.now()
+      await repair()
+      await this.#awaitRecovery(fresh)
+      const states = open.states.filter((_, i) => wasAlive[i])
+      return this.#phase('return', repairedAt, fresh, service => ({
+        open: countLost(states, this.#addressesOf(service)),
+      }))
+    } finally {
+      open.close()
     }
   }
 
@@ -118,12 +137,12 @@ export class Experiment {
     await client.exec(['ip', 'neighbor', 'flush', 'dev', 'eth0'])
   }
 
-  #openConnections(): Promise<OpenConnections> {
-    const targets = this.#services.flatMap(service => {
+  /** An address for each open connection. */
+  #openTargets(): string[] {
+    return this.#services.flatMap(service => {
       const addresses = this.#addressesOf(service)
       return Array.from({ length: OPEN_CONNECTIONS }, (_, i) => addresses[i % addresses.length]!)
     })
-    return OpenConnections.open(client, targets, targets.length)
   }
 
   async #awaitOutcome(
@@ -135,7 +154,7 @@ export class Experiment {
     if (event.repair === undefined) await this.#awaitRecovery(fresh)
     const deadline = (event.repair ? startedAt : Date.now()) + (event.maxSeconds ?? MAX_FAULT_SECONDS) * 1000
     const addresses = this.#addresses()
-    const isServed = () => fresh.servedForMs >= QUIET_MS && countLost(open, addresses).hung === 0
+    const isServed = () => fresh.servedForMs >= QUIET_MS && countLost(open.states, addresses).hung === 0
     await holdsBy(deadline, () => Date.now() >= startedAt + MIN_EVENT_MS && isServed())
   }
 
@@ -201,7 +220,7 @@ function isReady({ metadata, status }: PodResource): boolean {
   return metadata.deletionTimestamp === undefined && ready?.status === 'True'
 }
 
-function countLost({ states }: OpenConnections, addresses: readonly string[]): { reset: number; hung: number } {
+function countLost(states: OpenConnections['states'], addresses: readonly string[]): { reset: number; hung: number } {
   const all = states.filter(({ address }) => addresses.includes(address))
   const open = all.filter(({ error }) => error === undefined)
   return {

@@ -1,19 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { failuresOf, rowsOf, toleratedOf } from './report.ts'
-import { type EventResult, type Measurement, type Outage, outagesOf } from './results.ts'
+import { type EventResult, type Measurement, type Outage, outagesOf, type Phase } from './results.ts'
 
 /** An outage in which every nth connection fails. */
 const failing = (seconds: number, nth = 1) =>
   outagesOf(Array.from({ length: (seconds * 10) / nth }, (_, i) => i * nth * 100))
 
+/** Of an event for which no guarantee applies. */
 function resultOf(upstream: Partial<Measurement>, ours: Partial<Measurement>): EventResult {
   const service = { protocol: 'layer2', policy: 'Local', outages: { ipv4: [] } } as const
   const measurements: Measurement[] = [
     { ...service, installation: 'upstream', ...upstream },
     { ...service, installation: 'default', ...ours },
   ]
-  return { cluster: 'workers', event: 'hang', phases: [{ name: 'event', startedAt: '', seconds: 30, measurements }] }
+  return {
+    cluster: 'workers',
+    event: 'switch-reboot',
+    phases: [{ name: 'event', startedAt: '', seconds: 30, measurements }],
+  }
 }
 
 const withCluster = (ipv4: Outage[]) => ({ policy: 'Cluster', outages: { ipv4 } }) as const
@@ -48,15 +53,15 @@ for (const [name, upstream, ours, failure] of CASES)
   })
 
 test('failures less than 2 s apart are one outage', () => {
-  assert.deepEqual(outagesOf([1500, 0, 9000]), [
-    { fromMs: 0, toMs: 1600, failed: 2 },
-    { fromMs: 9000, toMs: 9100, failed: 1 },
+  assert.deepEqual(outagesOf([1500, 0, 1600, 9000]), [
+    { fromMs: 0, toMs: 1700, failed: 3, blackoutMs: 200 },
+    { fromMs: 9000, toMs: 9100, failed: 1, blackoutMs: 100 },
   ])
 })
 
 test('the table shows a worse figure in bold', () => {
   const [row] = rowsOf(resultOf({ ...SIX_SECONDS, ...RESET }, HUNG))
-  assert.match(row!, /^\| workers \| hang \| 6 R \/ \*\*0 H\*\* \|/)
+  assert.match(row!, /^\| workers \| switch-reboot \| 6 R \/ \*\*0 H\*\* \|/)
 })
 
 test('an event that could not be measured fails', () => {
@@ -80,7 +85,7 @@ test('nothing else is tolerated in a link flap', () => {
   for (const result of [
     flapOf(KEPT, { ...RESET, installation: 'ha' }),
     flapOf({ ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp' }),
-    flapOf(KEPT, { ...RESET, ...SIX_SECONDS }),
+    flapOf(KEPT, { ...RESET, outages: { ipv4: failing(1.5) } }),
     flapOf(KEPT, HUNG),
   ])
     assert.equal(failuresOf(result).length, 1)
@@ -93,3 +98,31 @@ test('after the boot of a single node, up to 5 s more are tolerated', () => {
   assert.equal(failuresWith('one-node', 11.5).length, 1)
   assert.equal(failuresWith('three-servers', 11).length, 1)
 })
+
+const HA = { installation: 'ha' } as const
+const BGP = { protocol: 'bgp' } as const
+const local = (seconds: number) => ({ outages: { ipv4: failing(seconds) } })
+
+/** Upstream has the same figures in each case, so only a guarantee can fail. */
+const GUARANTEES: [name: string, where: string, ours: Partial<Measurement>, failure?: RegExp][] = [
+  ['a failover of 5 s after a hang', 'workers hang', local(5)],
+  ['a failover of 7 s after a hang', 'workers hang', local(7), /7 s, and served-hang allows 5 s/],
+  ['a failover of 2 s after a crash', 'three-servers power-loss', local(2), /served-crash allows 1 s/],
+  ['the same where one node remains', 'two-nodes power-loss', local(2)],
+  ['a route that stays for the hold time', 'workers hang', { ...BGP, ...local(9) }],
+  ['a route that stays longer', 'workers hang', { ...BGP, ...local(13) }, /served allows 12 s/],
+  ['a dead Pod that stays in use', 'workers hang', withCluster(failing(30, 3))],
+  ['a failover of 7 s with policy Cluster', 'workers hang', withCluster(failing(7)), /served-hang/],
+  ['a dead Pod that `ha` uses for 9 s', 'workers hang', { ...HA, ...withCluster(failing(9, 3)) }, /avoided-hang/],
+  ['one failure while the API server restarts', 'two-nodes api-restart', local(0.1), /undisturbed/],
+  ['resets by the default fail-back', 'workers hang return', RESET],
+  ['resets with `ha` when the node returns', 'workers hang return', { ...HA, ...RESET }, /5 open connections/],
+]
+
+for (const [name, where, ours, failure] of GUARANTEES)
+  test(`${name} ${failure ? 'fails' : 'passes'}`, () => {
+    const [cluster = '', event = '', phaseName = 'event'] = where.split(' ')
+    const [phase] = resultOf({ ...ours, installation: 'upstream' }, ours).phases
+    const result = { cluster, event, phases: [{ ...phase!, name: phaseName as Phase['name'] }] }
+    assert.match(failuresOf(result).join(), failure ?? /^$/)
+  })

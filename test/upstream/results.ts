@@ -37,12 +37,14 @@ export interface Outage {
   fromMs: number
   toMs: number
   failed: number
+  /** The longest time within it in which no connection succeeded. */
+  blackoutMs: number
 }
 
 export interface Measurement extends Service {
   /** By address, IPv4 first. */
   readonly outages: Readonly<Record<string, readonly Outage[]>>
-  /** Of the connections that were open before the event. */
+  /** Of the connections that were open before the phase. */
   readonly open?: { readonly reset: number; readonly hung: number }
   /** Of the installation's speakers, if the event counts them. */
   readonly restarts?: number
@@ -66,11 +68,15 @@ export interface EventResult {
 
 export function outagesOf(failuresMs: readonly number[]): Outage[] {
   const outages: Outage[] = []
+  let blackoutFromMs = 0
   for (const ms of failuresMs.toSorted((a, b) => a - b)) {
-    const last = outages.at(-1)
-    const toMs = ms + CONNECT_INTERVAL_MS
-    if (last === undefined || ms - last.toMs >= MAX_GAP_MS) outages.push({ fromMs: ms, toMs, failed: 1 })
-    else Object.assign(last, { toMs, failed: last.failed + 1 })
+    const gapMs = ms - (outages.at(-1)?.toMs ?? -Infinity)
+    if (gapMs >= MAX_GAP_MS) outages.push({ fromMs: ms, toMs: ms, failed: 0, blackoutMs: 0 })
+    if (gapMs > CONNECT_INTERVAL_MS / 2) blackoutFromMs = ms // the connection before this one has succeeded
+    const outage = outages.at(-1)!
+    outage.toMs = ms + CONNECT_INTERVAL_MS
+    outage.failed++
+    outage.blackoutMs = Math.max(outage.blackoutMs, outage.toMs - blackoutFromMs)
   }
   return outages
 }
@@ -83,9 +89,9 @@ export function failingSeconds({ outages }: Measurement): number {
   return Math.max(...Object.values(outages).map(secondsOf))
 }
 
-/** A way in which ours is worse than upstream. */
+/** A way in which ours is worse than upstream, or than it promises. */
 export interface Difference {
-  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts'
+  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | 'guarantee'
   readonly text: string
   /** By how much the outage is longer. */
   readonly extraSeconds?: number

@@ -22,12 +22,18 @@ export class OpenConnections {
 
   /** Spreads `count` connections over the addresses, and waits until each has echoed. */
   static async open(client: Host, addresses: readonly string[], count = 100): Promise<OpenConnections> {
-    const connections = new OpenConnections(client.start([process.execPath, CLIENT, String(count), ...addresses]))
-    await waitFor(() => connections.states.length > 0, 'the client to start')
+    const connections = await OpenConnections.start(client, addresses, count)
     const { alive } = await connections.count(60_000)
     if (alive === count) return connections
     connections.close()
     throw new Error(`only ${alive} of ${count} connections opened: ${connections.errors.join(', ')}`)
+  }
+
+  /** The same without waiting for echoes, for addresses at which some connections are going to fail. */
+  static async start(client: Host, addresses: readonly string[], count: number): Promise<OpenConnections> {
+    const connections = new OpenConnections(client.start([process.execPath, CLIENT, String(count), ...addresses]))
+    await waitFor(() => connections.states.length > 0, 'the client to start')
+    return connections
   }
 
   private constructor(child: ChildProcess) {

@@ -1,0 +1,66 @@
+/** Holds ours to docs/guide/guarantees.md, however long upstream takes. */
+import { boundMs } from '../framework/guarantees/bounds.ts'
+import { COMPARED_CLUSTERS } from './clusters.ts'
+import type { EventName } from './events.ts'
+import type { Difference, EventResult, Measurement, Outage, Phase } from './results.ts'
+
+/** The bound in layer 2 while two healthy nodes remain. `none`: no node is healthy, or clients are cut off. */
+const BOUNDS: Readonly<Record<EventName, string>> = {
+  hang: 'served-hang',
+  'server-hang': 'served-hang',
+  'kubeadm-reset': 'served-hang',
+  'k3s-killall': 'served-hang',
+  reboot: 'served-hang',
+  'shutdown-evpn': 'served-hang',
+  'power-loss': 'served-crash',
+  'server-power-loss': 'served-crash',
+  'link-flap': 'served-crash',
+  'frozen-speaker': 'served-crash',
+  rollout: 'served-planned',
+  drain: 'served',
+  'delete-node': 'served',
+  'kubelet-restart': 'served',
+  'api-restart': 'undisturbed',
+  'cpu-shortage': 'none', // time in which a speaker waits for a processor does not count
+  'power-loss-all': 'none',
+  'switch-reboot': 'none',
+  'router-reboot': 'none',
+  'rollout-new-clients': 'none',
+}
+
+/** With `ha`, these bounds apply to every connection to a Service with policy Cluster. BGP would need BFD for that. */
+const AVOIDED: Readonly<Record<string, string>> = { 'served-crash': 'avoided-crash', 'served-hang': 'avoided-hang' }
+
+/** Empty if the measurement is one of upstream, or keeps the guarantees. */
+export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measurement): Difference[] {
+  const bound = BOUNDS[result.event as EventName]
+  if (ours.installation === 'upstream' || bound === 'none') return []
+  if (phase.name === 'return') return [...exceeded('served', ours), ...failsBack(ours)]
+  if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
+  if (ours.protocol === 'bgp') return exceeded('served', ours)
+  const { nodes } = COMPARED_CLUSTERS.find(({ name }) => name === result.cluster)!
+  const avoided = ours.installation === 'ha' && ours.policy === 'Cluster' ? AVOIDED[bound] : undefined
+  return [...exceeded(nodes > 2 ? bound : 'served', ours), ...(avoided ? exceeded(avoided, ours, lengthOf) : [])]
+}
+
+const lengthOf = ({ fromMs, toMs }: Outage) => toMs - fromMs
+
+/** With policy Cluster, `served` asks only for some connections, because kube-proxy keeps using a dead Pod. */
+function exceeded(
+  name: string,
+  { policy, outages }: Measurement,
+  measure = policy === 'Local' ? lengthOf : ({ blackoutMs }: Outage) => blackoutMs,
+): Difference[] {
+  return Object.entries(outages).flatMap(([address, all]): Difference | [] => {
+    const ms = Math.max(0, ...all.map(measure))
+    if (ms <= boundMs(name)) return []
+    const text = `new connections to ${address} failed for ${ms / 1000} s, and ${name} allows ${boundMs(name) / 1000} s`
+    return { figure: 'guarantee', text }
+  })
+}
+
+/** Upstream resets connections at each return, so no comparison would notice that `ha` does too. */
+function failsBack({ installation, open }: Measurement): Difference[] {
+  if (installation !== 'ha' || !open?.reset) return []
+  return [{ figure: 'guarantee', text: `${open.reset} open connections were reset, although nodes keep them` }]
+}
