@@ -48,12 +48,8 @@ export async function startDualStackRouter(): Promise<Frr> {
 export async function isRoutedTo(frr: Frr, service: string, nodeNames: readonly string[]): Promise<void> {
   const [ipv4, ipv6] = await addressesOf(service)
   const wanted = nodeNames.map(name => node(name).address).sort()
-  const hasPaths = async (family: 'ipv4' | 'ipv6', prefix: string) => {
-    const peers = ((await frr.table(family))[prefix] ?? []).map(({ peerId }) => peerId)
-    return peers.sort().join() === wanted.join()
-  }
-  const hasRoutes = async () => (await hasPaths('ipv4', `${ipv4}/32`)) && (await hasPaths('ipv6', `${ipv6}/128`))
+  const hasPaths = async (prefix: string) => (await frr.peersOf(prefix)).join() === wanted.join()
+  const hasRoutes = async () => (await hasPaths(`${ipv4}/32`)) && (await hasPaths(`${ipv6}/128`))
   await until(hasRoutes, `routes to ${service} from ${nodeNames.join(', ')}`)
-  const isUp = async () => (await frr.ask('show bfd peers')).match(/Status: up/g)?.length === plan.nodes.length
-  await until(isUp, 'BFD to be up')
+  await until(async () => (await frr.countBfdUp()) === plan.nodes.length, 'BFD to be up')
 }

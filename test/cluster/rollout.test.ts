@@ -127,8 +127,7 @@ describe('faults that MetalLB must not spread', () => {
     t.diagnostic(summary)
   })
 
-  const nextHopsOf = async (address: string) =>
-    ((await frr.table('ipv4'))[`${address}/32`] ?? []).map(({ peerId }) => peerId).sort()
+  const nextHopsOf = (address: string) => frr.peersOf(`${address}/32`)
   const others = plan.nodes.filter(({ name }) => name !== 'node3')
 
   /** Creates a Service with policy Local, and deletes its Pod on node3 while the other nodes have no session. */

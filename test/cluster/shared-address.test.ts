@@ -80,7 +80,7 @@ describe('Local Services with different Pods on one address', () => {
   let frr: Frr
 
   async function isRoutedTo(...names: string[]): Promise<void> {
-    const hops = async () => ((await frr.table('ipv4'))[`${ROUTED}/32`] ?? []).map(({ peerId }) => peerId).sort()
+    const hops = () => frr.peersOf(`${ROUTED}/32`)
     const wanted = names.map(name => node(name).address).join()
     await until(async () => (await hops()).join() === wanted, `routes from ${names}`)
   }

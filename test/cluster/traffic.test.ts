@@ -10,6 +10,7 @@ import {
   client,
   kubectl,
   metallbctl,
+  mustRunMetallbctl,
   node,
   owner,
   plan,
@@ -18,6 +19,7 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { faults } from '../framework/kubernetes/faults.ts'
 import { installAsReadmeSays, startRouter } from '../framework/kubernetes/installation.ts'
+import { sendsTo } from '../framework/lab/harness.ts'
 import { BGP_GUIDE } from '../framework/routers/bgp-router.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { Load, successorOf } from '../framework/traffic/load.ts'
@@ -40,14 +42,13 @@ describe('an installation as in the README', () => {
   })
   after(() => frr?.stop())
 
-  const nextHops = async () => ((await frr.table('ipv4'))[`${ROUTED}/32`] ?? []).map(({ peerId }) => peerId)
+  const nextHops = () => frr.peersOf(`${ROUTED}/32`)
 
   /**
    * Waits until the client's own ARP table leads to the node. The client is idle, so only an announcement changes it.
    */
   function clientFollows(address: string, name: string): Promise<boolean> {
-    const follows = async () => (await client.exec(['ip', 'neigh', 'show', address])).stdout.includes(node(name).mac)
-    return until(follows, `the client to send ${address} to ${name}`)
+    return until(() => sendsTo(client, address, node(name)), `the client to send ${address} to ${name}`)
   }
 
   test("a Service gets an address of the README's pool", async () => {
@@ -69,7 +70,7 @@ describe('an installation as in the README', () => {
     await apply(BGP_GUIDE + ROUTED_SERVICE)
     await until(async () => (await nextHops()).length === 3, 'a route from each node')
     assert.match(await reach(ROUTED), /client=192\.168\.10\.2$/)
-    await until(async () => (await frr.ask('show bfd peers')).match(/Status: up/g)?.length === 3, 'BFD to be up')
+    await until(async () => (await frr.countBfdUp()) === 3, 'BFD to be up')
   })
 
   test('metallbctl asks the speakers through port-forward, and finds no problem', async () => {
@@ -77,10 +78,7 @@ describe('an installation as in the README', () => {
     assert.equal(stdout.match(/^ +192\.168\.10\.1 .* tor$/gm)?.length, 3, stdout)
     // The status objects follow the announcements after a moment.
     for (const name of ['web', 'routed'])
-      await eventually(async () => {
-        const { code, stdout, stderr } = await metallbctl('diagnose', 'service', `default/${name}`)
-        assert.equal(code, 0, stdout + stderr)
-      })
+      await eventually(() => mustRunMetallbctl('diagnose', 'service', `default/${name}`))
   })
 
   test('a user who may not forward ports is told so', async () => {

@@ -3,10 +3,9 @@ import assert from 'node:assert/strict'
 import { createInterface } from 'node:readline'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { type Attempt, type Lab, type LabOptions, Probe, startLab, waitFor } from '../../src/lab/index.ts'
-import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
-import { BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from '../framework/routers/bgp-router.ts'
+import { whyNoLab } from '../framework/lab/harness.ts'
+import { BGP_GUIDE, frrConfig, prepareRouter, serveWeb, whyNoFrr } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'
-import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PREFIX = '203.0.113.0/32'
@@ -37,9 +36,7 @@ class Scene {
     })
     const scene = new Scene(lab, frr)
     await frr.start()
-    const pods = PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
-    await lab.apply(BGP_GUIDE.replace('bfdProfile: fast', peer) + pods + serviceYaml('web', 'web'))
-    await podsReady(lab, PODS)
+    await serveWeb(lab, BGP_GUIDE.replace('bfdProfile: fast', peer), PODS)
     await scene.untilPaths(3)
     await scene.untilWatched(bfd('') === '' ? 0 : 3)
     return scene
@@ -58,8 +55,7 @@ class Scene {
 
   /** Waits until the router has this many BFD sessions. */
   async untilWatched(count: number): Promise<void> {
-    const up = async () => (await this.frr.ask('show bfd peers')).match(/Status: up/g)?.length ?? 0
-    await waitFor(async () => (await up()) === count, `BFD with ${count} nodes`, 30_000)
+    await waitFor(async () => (await this.frr.countBfdUp()) === count, `BFD with ${count} nodes`, 30_000)
   }
 
   async untilPaths(count: number): Promise<void> {

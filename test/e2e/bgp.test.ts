@@ -75,10 +75,7 @@ describe('BGP to a router with FRR', { skip }, () => {
   })
 
   test('BFD removes the path through a failed node', async t => {
-    await waitFor(
-      async () => (await frr.ask('show bfd peers')).match(/Status: up/g)?.length === 3,
-      'three BFD sessions',
-    )
+    await waitFor(async () => (await frr.countBfdUp()) === 3, 'three BFD sessions')
     const killed = lab.kill('node3')
     const begin = performance.now()
     await waitFor(async () => (await hops('203.0.113.0/32')).length === 2, 'the path to be removed')

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { metallbctl } from '../framework/lab/commands.ts'
-import { serveDemo, whyNoLab } from '../framework/lab/harness.ts'
+import { serveDemo, waitForSuccessor, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 
@@ -48,14 +48,7 @@ describe('metallbctl explain in an outage', { skip }, () => {
   test('without access to speakers, explain shows the new owner after a node failure from API objects', async () => {
     const dead = owner
     await lab.kill(dead)
-    const newOwner = await waitFor(
-      async () => {
-        const now = await lab.owner(address)
-        return now === dead ? undefined : now
-      },
-      'another node to answer',
-      30_000,
-    )
+    const newOwner = await waitForSuccessor(lab, address, dead, 30_000)
     await waitFor(async () => {
       const output = await explain('default/web', '--port', '1')
       return (

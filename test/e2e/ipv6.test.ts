@@ -5,7 +5,7 @@ import { type Lab, longestGap, Probe, SERVICE_RANGE, SERVICE_RANGE6, startLab, w
 import { sh } from '../framework/lab/commands.ts'
 import { addressesOf, answers, podsReady, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
 import { capture } from '../framework/traffic/capture.ts'
-import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml } from '../framework/workloads/index.ts'
+import { ALL_BY_LAYER_2, podYaml, poolYaml, serviceYaml, webPodsYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
@@ -16,10 +16,9 @@ describe('IPv6 by layer 2', { skip }, () => {
 
   before(async () => {
     lab = await startLab({ name: 'ipv6test', notReadyAfterMs: 1000 })
-    const pods = PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
     const six = serviceYaml('six', 'web', 'ipFamilyPolicy: SingleStack, ipFamilies: [IPv6]')
     const both = serviceYaml('both', 'web', 'ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv4, IPv6]')
-    await lab.apply(CONFIG + pods + six + both)
+    await lab.apply(CONFIG + webPodsYaml(PODS) + six + both)
     await podsReady(lab, PODS)
   })
   after(() => lab?.close())

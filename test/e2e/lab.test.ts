@@ -7,7 +7,7 @@ import { after, before, describe, test } from 'node:test'
 import { endpointSlices, nodes, services } from '../../src/api/kubernetes/index.ts'
 import { isRunning, type Lab, labDirectory, readState, run, startLab, tearDown, waitFor } from '../../src/lab/index.ts'
 import { answers, arp, isAnswered, podsReady, whyNoLab } from '../framework/lab/harness.ts'
-import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
+import { podYaml, serviceYaml, webPodsYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
@@ -21,7 +21,7 @@ describe('a lab without MetalLB', { skip }, () => {
   before(async () => {
     const log = (line: string) => void lines.push(line)
     lab = await startLab({ name: 'labtest', metallb: false, notReadyAfterMs: 300, log })
-    await lab.apply(PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join(''))
+    await lab.apply(webPodsYaml(PODS))
     await lab.apply(serviceYaml('web', 'web') + serviceYaml('local', 'web', 'externalTrafficPolicy: Local'))
     await podsReady(lab, PODS)
   })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { arp, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
+import { arp, isAnsweredAlone, serveDemo, whyNoLab } from '../framework/lab/harness.ts'
 
 const skip = whyNoLab() ?? false
 
@@ -25,9 +25,8 @@ describe('a partition between one node and two, with --require-majority', { skip
       [...rest, 'router'],
     ])
     await waitFor(async () => (await arp(lab.client, address)).length === 0, `${owner} to stop answering`)
-    const majority = rest.map(name => lab.node(name).mac)
-    const answers = () => arp(lab.router, address)
-    await waitFor(async () => majority.includes((await answers()).join()), 'one of the others to answer')
+    const majority = rest.map(name => lab.node(name))
+    await waitFor(() => isAnsweredAlone(lab.router, address, ...majority), 'one of the others to answer')
     // The node must still not answer after memberlist has dropped the others.
     const log = () => lab.logs(`speaker-${owner}`)
     await waitFor(
@@ -45,8 +44,7 @@ describe('a partition between one node and two, with --require-majority', { skip
 
   test('after the partition heals, only the owner answers', async () => {
     await lab.heal()
-    const alone = async () => (await arp(lab.client, address)).join() === lab.node(owner).mac
-    await waitFor(alone, `${owner} alone to answer`, 15_000)
+    await waitFor(() => isAnsweredAlone(lab.client, address, lab.node(owner)), `${owner} alone to answer`, 15_000)
     assert.match(lab.logs(`speaker-${owner}`), /"msg":"this node reaches a majority of the speakers again"/)
   })
 })

@@ -2,8 +2,17 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, nodes } from '../../src/api/index.ts'
-import { inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, arp, isAnswered, whyNoLab } from '../framework/lab/harness.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { setPort } from '../framework/faults/network.ts'
+import {
+  addressOf,
+  arp,
+  isAnswered,
+  isAnsweredAlone,
+  sendsTo,
+  waitForOwner,
+  whyNoLab,
+} from '../framework/lab/harness.ts'
 import { passwordYaml, peerYaml, podYaml, poolYaml, resourceYaml, serviceYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
@@ -33,8 +42,8 @@ describe('exactly one node answers', { skip }, () => {
   after(() => lab?.close())
 
   const answering = () => arp(lab.client, address)
-  const isAlone = (node: string) =>
-    waitFor(async () => (await answering()).join() === lab.node(node).mac, `${node} alone to answer`, 10_000)
+  const isAlone = (node: string, timeoutMs = 10_000) =>
+    waitFor(() => isAnsweredAlone(lab.client, address, lab.node(node)), `${node} alone to answer`, timeoutMs)
   const stateOf = (node: string) => lab.kube.get(configurationStates, { namespace: NAMESPACE, name: `speaker-${node}` })
 
   /** Waits for the node that wins the pool's first address, because the former owner still answers for a moment. */
@@ -71,8 +80,7 @@ describe('exactly one node answers', { skip }, () => {
     await lab.cut('node2', ['mgmt'])
     await lab.apply(advertisement(only('node1')))
     await waitFor(async () => (await answering()).length === 2, 'both nodes to answer')
-    const isReleased = async () => (await answering()).join() === lab.node('node1').mac
-    await waitFor(isReleased, 'node2 to release the address to node1', OUTAGE_DETECTED_MS)
+    await isAlone('node1', OUTAGE_DETECTED_MS)
     assert.match(lab.logs('speaker-node2'), /"event":"apiServerLost".*"owner":"node1"/)
     await lab.heal()
     await isAlone('node1')
@@ -98,7 +106,7 @@ describe('exactly one node answers', { skip }, () => {
   }
 
   test('when a node that was cut off returns, without reports of address conflicts between speakers', async () => {
-    const owner = await waitFor(() => lab.owner(address), 'an owner')
+    const owner = await waitForOwner(lab, address)
     await lab.cut(owner)
     const newOwner = await waitFor(async () => (await answering())[0], 'another node to answer')
     assert.notEqual(newOwner, lab.node(owner).mac)
@@ -108,25 +116,21 @@ describe('exactly one node answers', { skip }, () => {
   })
 
   test("when the owner's switch port forwards again, and the client learns it without asking", async () => {
-    const owner = await waitFor(() => lab.owner(address), 'an owner')
-    const setPort = (...words: string[]) => must([...inside(lab.plan.switch), 'ip', 'link', 'set', owner, ...words])
-    const clientUsesOwner = async () => {
-      const { stdout } = await lab.client.exec(['ip', 'neigh', 'show', address])
-      return stdout.includes(lab.node(owner).mac)
-    }
+    const owner = await waitForOwner(lab, address)
+    const clientUsesOwner = () => sendsTo(lab.client, address, lab.node(owner))
     assert.ok(await isAnswered(lab.client, `http://${address}/`, 10_000))
     await waitFor(clientUsesOwner, `the client to use ${owner}`)
     const logged = lab.logs(`speaker-${owner}`).length
-    await setPort('nomaster') // the carrier stays up
+    await setPort(lab.plan, owner, 'nomaster') // the carrier stays up
     await waitFor(async () => !(await clientUsesOwner()), 'the client to use another node')
     const isAloneInItsView = () => lab.logs(`speaker-${owner}`).slice(logged).split('"NodeLeave"').length > 2
     await waitFor(isAloneInItsView, `${owner} to drop both other nodes`, 30_000)
-    await setPort('master', 'br0')
+    await setPort(lab.plan, owner, 'master br0')
     await waitFor(clientUsesOwner, `the client to use ${owner} again`, 10_000)
   })
 
   test('when all speakers restart together, without reports of address conflicts between speakers', async () => {
-    const owner = await waitFor(() => lab.owner(address), 'an owner')
+    const owner = await waitForOwner(lab, address)
     await lab.apply(PEER) // a speaker that starts without the Secret stays unready
     await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
     await isAlone(owner)

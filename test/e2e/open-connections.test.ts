@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
 import { setTable } from '../framework/faults/network.ts'
-import { addressesOf, podsReady, whyNoLab } from '../framework/lab/harness.ts'
+import { addressesOf, podsReady, sendsTo, waitForOwner, waitForSuccessor, whyNoLab } from '../framework/lab/harness.ts'
 import { noneBreaks, openBehindRouter, repeatResolution } from '../framework/traffic/connections/index.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
 
@@ -23,17 +23,12 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     await lab.apply(MANIFEST)
     await podsReady(lab, ['web'])
     addresses = await addressesOf(lab, 'web')
-    owner = await waitFor(() => lab.owner(addresses[0]!), 'an owner')
+    owner = await waitForOwner(lab, addresses[0]!)
   })
   after(() => lab?.close())
 
-  const askOwner = () => lab.owner(addresses[0]!)
-  const ownerIsBack = () => waitFor(async () => (await askOwner()) === owner, `${owner} to answer again`)
-  const interimOwner = () =>
-    waitFor(async () => {
-      const found = await askOwner()
-      return found !== owner && found
-    }, 'an interim owner')
+  const ownerIsBack = () => waitFor(async () => (await lab.owner(addresses[0]!)) === owner, `${owner} to answer again`)
+  const interimOwner = () => waitForSuccessor(lab, addresses[0]!, owner)
   const flushRouter = () =>
     ip(
       lab.router.netns,
@@ -46,10 +41,8 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
   }
 
   async function routerUses(node: string): Promise<void> {
-    for (const address of addresses) {
-      const entry = async () => (await lab.router.exec(['ip', 'neigh', 'show', address])).stdout
-      await waitFor(async () => (await entry()).includes(lab.node(node).mac), `the router to use ${node}`, 30_000)
-    }
+    for (const address of addresses)
+      await waitFor(() => sendsTo(lab.router, address, lab.node(node)), `the router to use ${node}`, 30_000)
   }
 
   const freeze = () => lab.freeze(`speaker-${owner}`)

@@ -5,9 +5,19 @@ import { ipAddressPools } from '../../src/api/index.ts'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
 import { type Host, type Lab, measureFailover, startLab, waitFor } from '../../src/lab/index.ts'
 import { metricsOf } from '../framework/lab/commands.ts'
-import { addressOf, answers, arp, isAnswered, podsReady, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
+import {
+  addressOf,
+  answers,
+  arp,
+  isAnswered,
+  isAnsweredAlone,
+  podsReady,
+  waitForOwner,
+  waitForSuccessor,
+  whyNoLab,
+} from '../framework/lab/harness.ts'
 import { capture } from '../framework/traffic/capture.ts'
-import { layer2Yaml, podYaml, serviceYaml } from '../framework/workloads/index.ts'
+import { layer2Yaml, podYaml, serviceYaml, webPodsYaml } from '../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
@@ -36,10 +46,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
 
   before(async () => {
     lab = await startLab({ name: 'svctest', notReadyAfterMs: 1000 })
-    await apply(
-      lab,
-      POOL + PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('') + serviceYaml('web', 'web'),
-    )
+    await apply(lab, POOL + webPodsYaml(PODS) + serviceYaml('web', 'web'))
     await podsReady(lab, PODS)
     address = await addressOf(lab, 'web')
   })
@@ -90,10 +97,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
   test("another node takes over while the owner's speaker hangs, and only the owner answers afterwards", async () => {
     const owner = await waitForOwner(lab, address)
     lab.freeze(`speaker-${owner}`)
-    const other = await waitFor(async () => {
-      const now = await lab.owner(address)
-      return now !== undefined && now !== owner ? now : undefined
-    }, 'another node to take the address over')
+    const other = await waitForSuccessor(lab, address, owner)
     await lab.heal()
     await waitFor(async () => (await lab.owner(address)) === owner, `${owner} to own the address again`)
     await waitFor(async () => (await arp(lab.client, address)).length === 1, `${other} to stop answering`)
@@ -105,8 +109,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     await lab.partition([[owner], [...rest, 'client']])
     await waitFor(async () => rest.includes((await lab.owner(address)) ?? ''), "the client's side to have an owner")
     await lab.heal()
-    const alone = async () => (await arp(lab.client, address)).join() === lab.node(owner).mac
-    await waitFor(alone, `${owner} alone to answer`)
+    await waitFor(() => isAnsweredAlone(lab.client, address, lab.node(owner)), `${owner} alone to answer`)
   })
 
   test('restarting the speaker of another node does not affect the address', async () => {
@@ -182,14 +185,11 @@ describe('Services of type LoadBalancer', { skip }, () => {
     const output = 'jsonpath={.items[*].spec.nodeSelectors}'
     const read = (version: string) =>
       lab.kubectl(['get', `bgppeers.${version}.metallb.io`, '-n', 'metallb-system', '-o', output])
-    assert.match(
-      (await read('v1beta2')).stdout,
-      /"matchExpressions":\[\{"key":"rack","operator":"In","values":\["1"\]\}\]/,
-    )
-    assert.match(
-      (await read('v1beta1')).stdout,
-      /"matchExpressions":\[\{"key":"rack","operator":"In","values":\["1"\]\}\]/,
-    )
+    for (const version of ['v1beta2', 'v1beta1'])
+      assert.match(
+        (await read(version)).stdout,
+        /"matchExpressions":\[\{"key":"rack","operator":"In","values":\["1"\]\}\]/,
+      )
     await lab.kubectl(['delete', 'bgppeer', 'older', '-n', 'metallb-system'])
   })
 

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { after, before, describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { DEMO_MANIFEST, type Lab, measureFailover, Probe, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, arp, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
+import { addressOf, isAnsweredAlone, waitForOwner, whyNoLab } from '../framework/lab/harness.ts'
 import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 import type { RequestStatistics } from './neighbor-requests.ts'
 
@@ -43,10 +43,7 @@ describe('a graceful restart of the owner', { skip }, () => {
    */
   async function ownerIsBack(): Promise<void> {
     await allAreActive()
-    await waitFor(
-      async () => (await arp(lab.router, address)).join() === lab.node(owner).mac,
-      `${owner} alone to answer`,
-    )
+    await waitFor(() => isAnsweredAlone(lab.router, address, lab.node(owner)), `${owner} alone to answer`)
   }
 
   test('no request of 1,000 per second fails while the speaker restarts', async () => {

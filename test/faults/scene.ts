@@ -5,7 +5,7 @@ import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } fro
 import { METALLBCTL, sh } from '../framework/lab/commands.ts'
 import { birdConfig, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
-import { podYaml, serviceYaml } from '../framework/workloads/index.ts'
+import { serviceYaml, webPodsYaml } from '../framework/workloads/index.ts'
 import { CONFIGURATION, FAR_CLIENT } from './configuration.ts'
 
 /** What `metallbctl diagnose -o json` prints. */
@@ -42,7 +42,7 @@ export async function buildLabScene(name: string): Promise<LabScene> {
   const lab = await startLab({ name, notReadyAfterMs: 1000 })
   const scene = new Scene(lab)
   await scene.start(async () => {
-    await lab.apply(CONFIGURATION + PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join(''))
+    await lab.apply(CONFIGURATION + webPodsYaml(PODS))
     await scene.ready(...PODS)
   })
   return scene

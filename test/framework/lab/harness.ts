@@ -39,6 +39,15 @@ export function waitForOwner(lab: Lab, address: string): Promise<string> {
   return waitFor(() => lab.owner(address), `a node to answer for ${address}`)
 }
 
+/** Waits until another node than this one answers for the address, and returns its name. */
+export function waitForSuccessor(lab: Lab, address: string, former: string, timeoutMs?: number): Promise<string> {
+  const other = async () => {
+    const found = await lab.owner(address)
+    return found !== former && found
+  }
+  return waitFor(other, `another node than ${former} to answer for ${address}`, timeoutMs)
+}
+
 /** The response of a back end. */
 interface Answer {
   readonly pod: string
@@ -76,6 +85,11 @@ export async function arp(host: Host, address: string): Promise<string[]> {
 /** True if exactly one machine replies to an ARP request of the host, and it is one of these. */
 export async function isAnsweredAlone(host: Host, address: string, ...machines: Host[]): Promise<boolean> {
   return machines.map(({ mac }) => mac).includes((await arp(host, address)).join())
+}
+
+/** True if the host's neighbor table has the machine's MAC for the address. */
+export async function sendsTo(host: Host, address: string, { mac }: Host): Promise<boolean> {
+  return (await host.exec(['ip', 'neigh', 'show', address])).stdout.includes(mac)
 }
 
 export async function podsReady(lab: Lab, names: readonly string[]): Promise<void> {

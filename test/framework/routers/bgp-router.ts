@@ -4,7 +4,7 @@ import { type Lab, must } from '../../../src/lab/index.ts'
 import { sysctl } from '../lab/commands.ts'
 import { podsReady } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
-import { podYaml, serviceYaml } from '../workloads/index.ts'
+import { serviceYaml, webPodsYaml } from '../workloads/index.ts'
 import { buildBirdConfig } from './bird-config.ts'
 import { BGPD } from './frr.ts'
 
@@ -70,7 +70,6 @@ export function birdConfig({ plan }: Pick<Lab, 'plan'>, { bfd = true, intervalMs
 
 /** Applies the configuration and a Service `web` with one Pod per node, and waits until the Pods are ready. */
 export async function serveWeb(lab: Lab, configuration: string, names: readonly string[]): Promise<void> {
-  const pods = names.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
-  await lab.apply(configuration + pods + serviceYaml('web', 'web'))
+  await lab.apply(configuration + webPodsYaml(names) + serviceYaml('web', 'web'))
   await podsReady(lab, names)
 }

@@ -112,6 +112,16 @@ export class Frr extends Daemons implements Router {
     return entries.filter(([, paths]) => paths.some(({ valid }) => valid)).map(([prefix]) => prefix)
   }
 
+  /** The neighbors that have sent the prefix, sorted. */
+  async peersOf(prefix: string): Promise<string[]> {
+    const paths = (await this.table(prefix.includes(':') ? 'ipv6' : 'ipv4'))[prefix] ?? []
+    return paths.map(({ peerId }) => peerId).sort()
+  }
+
+  async countBfdUp(): Promise<number> {
+    return (await this.ask('show bfd peers')).match(/Status: up/g)?.length ?? 0
+  }
+
   async #run(program: string, name: string, ...flags: string[]): Promise<void> {
     const { dir } = this
     const files = ['-f', `${dir}/${name}.conf`, '-i', `${dir}/${name}.pid`, '--vty_socket', dir, '-z', `${dir}/zserv`]

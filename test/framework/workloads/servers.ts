@@ -1,4 +1,4 @@
-/** Servers on port 8080, whose Pods have the label `app`. All but `podYaml` are for a real cluster. */
+/** Servers on port 8080, whose Pods have the label `app`. They are for a real cluster, unless they say otherwise. */
 import { BUSYBOX_IMAGE } from '../kubernetes/setup/components.ts'
 
 const READINESS_PROBE = { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
@@ -40,6 +40,11 @@ metadata: { name: ${name}, labels: { app: ${app} } }
 spec: { ${node ? `nodeName: ${node}, ` : ''}containers: [{ name: web, image: lab/web,
   ports: [{ containerPort: 8080 }] }] }
 ---`
+}
+
+/** Pods of the lab for the app `web`: the first on node1, the second on node2, and so on. */
+export function webPodsYaml(names: readonly string[]): string {
+  return names.map((name, index) => podYaml(name, 'web', `node${index + 1}`)).join('')
 }
 
 /** `pod` is the spec of its Pods, which end at once unless that says otherwise. */
