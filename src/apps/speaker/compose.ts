@@ -43,6 +43,7 @@ export function composeSpeaker(
     tasks: [
       parts.responder,
       ...(parts.subnets ? [parts.subnets] : []),
+      ...(parts.neighborRefresh ? [parts.neighborRefresh] : []),
       parts.verdicts,
       ...tasksAt('beforeBgp', features),
       ...parts.bgpSide.tasks,

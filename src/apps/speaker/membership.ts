@@ -9,11 +9,12 @@ import {
   Majority,
   MemberlistMembership,
   MemberlistMetrics,
+  NeighborRefresh,
   OwnSubnets,
   RefusedPackets,
 } from '../../control/speaker/membership/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
-import type { Interfaces, Membership, Task } from '../../ports/index.ts'
+import type { AddressScans, Interfaces, Membership, Task } from '../../ports/index.ts'
 import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal } from '../daemon.ts'
@@ -39,6 +40,7 @@ export interface ComposedMembership {
   /** Tells the watchdog of the heartbeats that the main thread is busy, and not blocked. */
   readonly onProgress?: () => void
   readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
+  readonly refreshNeighbors?: (links: Interfaces & AddressScans) => Task
   /** Must start before the speaker announces: without subnets it counts as one of 0.1.0. */
   readonly watchSubnets?: (interfaces: Interfaces, excludes: (name: string) => boolean) => Task
 }
@@ -148,6 +150,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     },
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
     onProgress: () => heartbeats?.pulse?.(),
+    refreshNeighbors: links => new NeighborRefresh({ links, overdue: () => membership.overdueAddresses() }),
     watchSubnets: (interfaces, excludes) =>
       new OwnSubnets({ address, interfaces, excludes, publish: subnets => membership.publishSubnets(subnets) }),
     watchAddress: interfaces =>

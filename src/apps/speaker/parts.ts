@@ -65,6 +65,7 @@ export function composeParts(platform: SpeakerPlatform) {
     lifecycle,
     verdicts,
     bindAddress,
+    neighborRefresh: membershipSide.refreshNeighbors?.(responder),
     subnets: membershipSide.watchSubnets?.(responder, excludes),
     responder,
     excludes,

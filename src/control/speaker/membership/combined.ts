@@ -1,5 +1,5 @@
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
-import type { Mac } from '../../../core/ip/index.ts'
+import { type Address, type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type {
   Clock,
@@ -141,6 +141,11 @@ export class CombinedMembership implements Membership, Task {
 
   onOverdue(listener: (node: string) => void): () => void {
     return this.#overdue.add(listener)
+  }
+
+  overdueAddresses(): Address[] {
+    const { overdue, listed } = this.#view.current()
+    return [...overdue].flatMap(node => parseAddress(listed.get(node)?.address ?? '') ?? [])
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {
