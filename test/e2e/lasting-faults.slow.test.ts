@@ -103,7 +103,8 @@ describe('lasting faults', { skip: whyNoLab() ?? false }, () => {
 
     const writes = await watchWrites(t, lab)
     await assertQuietLogs(t).finally(() => t.diagnostic(`${writes.length} writes: ${[...new Set(writes)].join(', ')}`))
-    assert.deepEqual(writes, [])
+    // Once a minute another node takes its turn to ask for the lease, since it may be the one that reaches the server.
+    assert.deepEqual(writes[0] === 'DHCPLease leased.default' ? writes.slice(1) : writes, [])
   })
 
   test('of the API server cause no repeated line, and the recovery is logged', async t => {

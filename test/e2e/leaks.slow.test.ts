@@ -20,7 +20,7 @@ const WARM_UP_ROUNDS = 4
 const PER_ROUND = 400
 const PARALLEL_REQUESTS = 10
 /** A set that keeps the name of each deleted Service, Node or interface grows by more than this. */
-const MAX_BYTES_PER_OBJECT = 24
+const MAX_BYTES_PER_OBJECT = 20
 /** They have limits that these rounds do not settle at: the last 4,096 events, and the writes of the last minute. */
 const BOUNDED_CACHES = ['LruMap', 'RepeatedWrites']
 const SPEAKER = 'speaker-node1'
@@ -72,7 +72,10 @@ function growthOf(values: readonly number[]): number {
 
 async function comeAndGo(lab: Lab, round: number): Promise<void> {
   const numbers = Array.from({ length: PER_ROUND }, (_, index) => index + 1)
-  const nameOf = (number: number) => `r${round}-${number}`
+  // All names and addresses have the same length. Longer ones would make a full cache grow.
+  const serialOf = (number: number) => 10_000 + round * PER_ROUND + number
+  const nameOf = (number: number) => `n${serialOf(number)}`
+  const hostOf = (number: number) => `${Math.floor(serialOf(number) / 100)}.${100 + (serialOf(number) % 100)}`
   const ip = (commands: string[]) =>
     must(['ip', '-n', lab.node(1).netns, '-batch', '-'], { input: commands.join('\n') })
   const packetSockets = () => readFileSync(`/proc/${lab.pid(SPEAKER)}/net/packet`, 'utf8').split('\n').length
@@ -88,7 +91,7 @@ async function comeAndGo(lab: Lab, round: number): Promise<void> {
   await ip(['link del group 1'])
   await until(() => packetSockets() < PER_ROUND / 10, 'the responders to be closed')
 
-  await forEach(numbers, number => create(lab, nameOf(number), `${2 * round + (number >> 8)}.${number & 255}`))
+  await forEach(numbers, number => create(lab, nameOf(number), hostOf(number)))
   await until(() => hasStatuses(lab, PER_ROUND), 'all Services to be announced')
   await forEach(numbers, number => remove(lab, nameOf(number)))
   await until(() => hasStatuses(lab, 0), 'all Services to be withdrawn')
