@@ -21,9 +21,7 @@ test('isRunning compares the start time, so that a reused pid is another process
   assert.equal(isRunning(record), false)
 })
 
-test('readState returns the written state, or undefined if the file is missing or invalid', {
-  skip: whyNoLinux(),
-}, t => {
+test('readState returns the written state, or undefined if the file is missing or invalid', t => {
   const dir = mkdtempSync(join(tmpdir(), 'metallb-state-'))
   t.after(() => rmSync(dir, { recursive: true }))
   assert.equal(readState(dir), undefined)
