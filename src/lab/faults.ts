@@ -46,10 +46,14 @@ export class Faults {
     ]
   }
 
-  /** Kills every process of a node and takes its links down. */
+  /**
+   * Kills every process of a node and takes its links down. The processes only stand still until the links are down:
+   * the kernel closes the connections of a process that ends, which a node without power cannot do.
+   */
   async kill(node: NodePlan): Promise<void> {
-    this.stopPrograms(node, 'SIGKILL')
+    this.stopPrograms(node, 'SIGSTOP')
     await this.#setCarrier(node.name, NETWORKS, false)
+    this.stopPrograms(node, 'SIGKILL')
   }
 
   stopPrograms({ name }: NodePlan, signal: NodeJS.Signals): void {
