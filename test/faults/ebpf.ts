@@ -5,7 +5,7 @@ import { parseAddress } from '../../src/core/ip/index.ts'
 import { must } from '../../src/lab/index.ts'
 import { all, type LabScene, type Undo } from './scene.ts'
 
-const CLANG = 'clang-14'
+const CLANG = 'clang'
 
 /** The announcing node of `near`, and its only Pod. */
 export async function nearPod(scene: LabScene) {

@@ -75,7 +75,6 @@ export class CertificateRotation implements Task {
   readonly #queue: WorkQueue
   readonly #ends: (() => void)[] = []
   #problem = ''
-  /** Why API servers refuse the certificate, as last logged. */
   /** What was last verified with success, and in which period of ACCEPTED_MS. */
   #accepted = ''
 
