@@ -1,4 +1,4 @@
-/** The faults that are a single change, or that change objects. node-switches.ts has those that are states of a node. */
+/** The faults that are a single change, or that change objects. node-switches.ts has the states of a node. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { nodes, secrets } from '../../../src/api/index.ts'
 import { type NodePlan, renumberNode } from '../../../src/lab/index.ts'

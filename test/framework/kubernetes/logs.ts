@@ -1,4 +1,4 @@
-/** The logs of a cluster: for each of MetalLB's namespaces one file, with the lines of its Pods in the order of time. */
+/** The logs of a cluster: one file for each of MetalLB's namespaces, with its Pods' lines in the order of time. */
 import { cpSync, existsSync, globSync, linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dir } from './cluster.ts'

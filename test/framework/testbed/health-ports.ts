@@ -4,7 +4,8 @@ import { once } from 'node:events'
 import { Host, type NodePlan } from '../../../src/lab/index.ts'
 
 /** Listens on the ports in its arguments, and then prints a line. */
-const SERVER = `const listen = port => events.once(http.createServer((_, response) => response.end('{}')).listen(port), 'listening')
+const SERVER = `const listen = port =>
+  events.once(http.createServer((_, response) => response.end('{}')).listen(port), 'listening')
 Promise.all(process.argv.slice(1).map(listen)).then(() => console.log('listening'))`
 
 export class HealthPorts {
