@@ -10,6 +10,7 @@ import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
 import { install, namespaceOf } from './installations.ts'
 import {
+  HOLD_TIME_SECONDS,
   type Installation,
   type Measurement,
   OPEN_CONNECTIONS,
@@ -62,6 +63,8 @@ export class Experiment {
       await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event')
       const targets = this.#openTargets()
       open = await OpenConnections.open(client, targets, targets.length)
+      // Otherwise the event would come at a fixed time after a session's start, and so after its last keepalive.
+      await sleep((Math.random() * HOLD_TIME_SECONDS * 1000) / 3)
       const podsBefore = await this.#pods()
       const startedAt = Date.now()
       let phase: Phase

@@ -91,6 +91,12 @@ test('nothing else is tolerated in a link flap', () => {
     assert.equal(failuresOf(result).length, 1)
 })
 
+test('resets by default are tolerated when a node wakes, and not when it boots', () => {
+  const phases = resultOf(KEPT, RESET).phases.map(phase => ({ ...phase, name: 'return' as const }))
+  assert.match(toleratedOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
+  assert.equal(failuresOf({ cluster: 'workers', event: 'reboot', phases }).length, 1)
+})
+
 test('after the boot of a single node, up to 5 s more are tolerated', () => {
   const failuresWith = (cluster: string, seconds: number) =>
     failuresOf({ ...resultOf(SIX_SECONDS, { outages: { ipv4: failing(seconds) } }), cluster, event: 'power-loss-all' })
