@@ -25,6 +25,8 @@ guarantee('stops', (breaks, holds) => {
   holds('no majority is required', [alone])
   holds('BGP needs no majority', [alone], { ...majority, protocol: 'bgp' })
   holds('the node still hears another one', [during(20, 40, 'partition', [first], [second])], majority)
+  const five = { ...majority, nodes: [...NODES, 'node4', 'node5'] }
+  holds('it reaches the others through one', [during(20, 40, 'partition', [first], [second, third, 'node4'])], five)
   holds('it waits for the detection time', [alone, announced(23, second)], { ...majority, detectionSeconds: 3 })
 
   const drained = during(20, 40, 'node-drained', [first])

@@ -97,15 +97,14 @@ function countsAsVoter(other: string, node: string, { moments, apiNode }: Run): 
   })
 }
 
-/** The nodes whose speakers this one may hear, itself included. Memberlist also passes on what others have heard. */
+/** The nodes whose speakers this one may hear, itself included. Memberlist also reaches them through others. */
 function heardBy(node: string, moment: Moment, run: Run): string[] {
   const { faults, nodes } = moment
   const running = run.options.nodes.filter(
     other => nodes[other]!.speaker !== 'ended' && !faults.hit(other, 'speaker-frozen', 'node-hangs'),
   )
   const heard = new Set([node])
-  for (const listener of hasHeartbeats(run) ? [node] : heard)
-    for (const other of running) if (faults.routes(other, listener)) heard.add(other)
+  for (const listener of heard) for (const other of running) if (faults.routes(other, listener)) heard.add(other)
   return run.options.nodes.filter(other => heard.has(other))
 }
 
