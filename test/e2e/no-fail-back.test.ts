@@ -39,11 +39,12 @@ describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
     assert.equal(count(first, 'serviceAnnounced'), announcements)
   })
 
-  test('after a partition in which both sides reached the API server, the recorded owner is left', async t => {
-    const owner = await recordedOwner()
-    const others = lab.plan.nodes.map(({ name }) => name).filter(name => name !== owner)
-    await lab.partition([[owner], others])
+  test('after a partition in which both sides reached the API server, the larger side keeps the address', async t => {
+    const first = await recordedOwner()
+    const others = lab.plan.nodes.map(({ name }) => name).filter(name => name !== first)
+    await lab.partition([[first], others])
     await waitFor(async () => (await arp(lab.client, address)).length === 2, 'an owner on each side')
+    const owner = await recordedOwner(first)
     await lab.heal()
     const healedAt = Date.now()
     await waitFor(

@@ -34,3 +34,17 @@ for (const count of [2, 3])
     await trial.world.run(3000)
     assert.deepEqual(new Set(trial.owners), new Set(['node1']))
   })
+
+test('a node that is cut off, keeps the API server and then dies does not take its addresses back', async () => {
+  const trial = await Trial.start(3, { noFailBack: true })
+  const heal = trial.fault('partition', ['node1'], trial.except('node1'))
+  await trial.world.run(9000)
+  await trial.during(15_000, 'reboot', ['node1'])
+  heal()
+  await trial.within(20_000, () => trial.stateOf('node1') === 'Active')
+  await trial.world.run(8000)
+  assert.ok(
+    trial.owners.every(owner => trial.except('node1').includes(owner)),
+    trial.owners.join(' '),
+  )
+})

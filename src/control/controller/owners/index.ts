@@ -131,8 +131,11 @@ export class OwnerRecorder implements Task {
   }
 }
 
-/** Undefined while several nodes announce the Service, and while the only one says that clients use another node. */
-function soleOwner([first, ...others]: readonly ServiceL2StatusResource[]): string | undefined {
-  if (others.length > 0 || first?.metadata.labels?.[INTERIM_OWNER_LABEL] !== undefined) return undefined
-  return first?.status?.node
+/**
+ * Undefined while several nodes announce the Service. One that says that clients use another node does not count: if it
+ * is cut off and then dies, nobody removes its status.
+ */
+function soleOwner(statuses: readonly ServiceL2StatusResource[]): string | undefined {
+  const [first, ...others] = statuses.filter(({ metadata }) => metadata.labels?.[INTERIM_OWNER_LABEL] === undefined)
+  return others.length === 0 ? first?.status?.node : undefined
 }
