@@ -20,9 +20,9 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { applyRelease, commandsOf, restartSpeaker } from '../framework/kubernetes/installation.ts'
 import { needs, releaseAt } from '../framework/kubernetes/setup/releases.ts'
-import { Load, SERVICES } from '../framework/traffic/load.ts'
+import { Load } from '../framework/traffic/load.ts'
 import { until } from '../framework/until.ts'
-import { serviceYaml } from '../framework/workloads/index.ts'
+import { SERVICES, serviceYaml } from '../framework/workloads/index.ts'
 
 const RELEASE = releaseAt('6a136a20')
 

@@ -1,12 +1,12 @@
 import { whyNoLab } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { type LabSettings, startLabTestbed } from './lab.ts'
-import type { Testbed } from './testbed.ts'
+import type { Owners, Testbed } from './testbed.ts'
 
-export type { Testbed }
+export type { Owners, Testbed }
 
 /** The runners set this variable for the programs that they start in a cluster's network. */
-export const IS_KUBERNETES = process.env.TEST_CLUSTER !== undefined
+const IS_KUBERNETES = process.env.TEST_CLUSTER !== undefined
 
 /** The reason to skip tests that need a testbed, or undefined. */
 export function whyNoTestbed(): string | undefined {

@@ -5,6 +5,7 @@ import { dir, emptyCluster, kubectl, rolledOut } from '../kubernetes/cluster.ts'
 import { speakerLog } from '../kubernetes/daemons.ts'
 import { controls, faults } from '../kubernetes/faults.ts'
 import { keepLogs, saveLogs } from '../kubernetes/logs.ts'
+import { until } from '../until.ts'
 import { type Flags, type Settings, Testbed } from './testbed.ts'
 
 export async function startKubernetesTestbed(settings: Settings): Promise<Testbed> {
@@ -27,6 +28,7 @@ class KubernetesTestbed extends Testbed {
     return install(this.#settings)
   }
 
+  waitFor = until
   rolledOut = rolledOut
   speakerLog = speakerLog
   saveLogs = saveLogs

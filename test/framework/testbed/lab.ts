@@ -2,9 +2,8 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { readManifest } from '../../../src/lab/apply.ts'
-import { type Lab, type LabOptions, startLab } from '../../../src/lab/index.ts'
+import { type Lab, type LabOptions, startLab, waitFor } from '../../../src/lab/index.ts'
 import { Injector } from '../faults/injector.ts'
-import { until } from '../until.ts'
 import { DaemonSet } from './daemon-set.ts'
 import { HealthPorts } from './health-ports.ts'
 import { labControls } from './lab-controls.ts'
@@ -19,6 +18,8 @@ export interface LabSettings extends Settings, Pick<LabOptions, 'nodes' | 'sysNi
   readonly onSpeakerReplaced?: (node: string) => void
 }
 
+const TIMEOUT_MS = 30_000
+const ROLLOUT_MS = 240_000
 const REMOVAL_ROLE = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fast-endpoint-removal/binding.yaml']
 
 export async function startLabTestbed(settings: LabSettings): Promise<Testbed> {
@@ -75,6 +76,10 @@ class LabTestbed extends Testbed {
     this.#flags = flags
   }
 
+  waitFor<T>(condition: () => T | Promise<T>, what: string) {
+    return waitFor(condition, what, TIMEOUT_MS)
+  }
+
   async setFlags(flags: Flags): Promise<void> {
     const { speakerFlags, controllerFlags } = flagsOf({ ...this.#settings, ...flags })
     if (flags.controllerFlags !== undefined) {
@@ -89,7 +94,7 @@ class LabTestbed extends Testbed {
   }
 
   async rolledOut(): Promise<void> {
-    await until(() => this.#speakers.isRolledOut, 'the speakers to be ready')
+    await waitFor(() => this.#speakers.isRolledOut, 'the speakers to be ready', ROLLOUT_MS)
   }
 
   speakerLog(node: string): string[] {

@@ -3,6 +3,7 @@ import { services } from '../../../src/api/index.ts'
 import { Applier, Host, type Output, ownerOf, type Plan, parseManifest, run } from '../../../src/lab/index.ts'
 import type { Controls } from '../faults/controls.ts'
 import type { Injector } from '../faults/injector.ts'
+import { ipsOf, isAnsweredAlone } from '../lab/harness.ts'
 import { until } from '../until.ts'
 
 /** Flags in addition to those of the manifests. */
@@ -15,6 +16,9 @@ export interface Settings extends Flags {
   /** Additions to deploy/native. */
   readonly components?: readonly ('keep-connections' | 'fast-endpoint-removal')[]
 }
+
+/** The node of each address. */
+export type Owners = ReadonlyMap<string, string>
 
 /** MetalLB on some nodes, with a client and a router on the same switch: in the lab, or on real Kubernetes. */
 export abstract class Testbed {
@@ -36,6 +40,8 @@ export abstract class Testbed {
     this.#kubeconfig = kubeconfig
   }
 
+  /** Waits for a condition, with the patience that this kind of testbed needs. */
+  abstract waitFor<T>(condition: () => T | Promise<T>, what: string): Promise<Exclude<T, undefined | false>>
   /** Replaces the flags of speakers, controller or both, and waits until they run with them. */
   abstract setFlags(flags: Flags): Promise<void>
   /** Waits until each node has a ready speaker that no rollout is going to replace. */
@@ -60,9 +66,8 @@ export abstract class Testbed {
 
   /** Waits until the Service in the default namespace has its addresses. */
   addressesOf(name: string): Promise<string[]> {
-    return until(async () => {
-      const { status } = await this.kube.get(services, { namespace: 'default', name })
-      const addresses = status?.loadBalancer?.ingress?.map(({ ip }) => ip!) ?? []
+    return this.waitFor(async () => {
+      const addresses = ipsOf(await this.kube.get(services, { namespace: 'default', name }))
       return addresses.length > 0 && addresses
     }, `an address for the Service ${name}`)
   }
@@ -70,6 +75,17 @@ export abstract class Testbed {
   /** The node that answers ARP or NDP for the address. The reply changes the neighbor table of the host that asks. */
   owner(address: string, from = this.client): Promise<string | undefined> {
     return ownerOf(address, from, this.plan.nodes)
+  }
+
+  /** Waits until exactly one node answers ARP for the address, and it is one of these. */
+  async answersAlone(address: string, ...nodes: string[]): Promise<void> {
+    const isAlone = () => isAnsweredAlone(this.router, address, ...nodes.map(name => this.node(name)))
+    await this.waitFor(isAlone, `${nodes.join(' or ')} alone to answer for ${address}`)
+  }
+
+  /** Waits until each address is answered by its node alone. */
+  async ownersAre(owners: Owners): Promise<void> {
+    await Promise.all([...owners].map(([address, node]) => this.answersAlone(address, node)))
   }
 
   metallbctl(...args: string[]): Promise<Output> {

@@ -4,12 +4,11 @@ import { Probe } from '../../../src/lab/index.ts'
 import { addressesOf, client, configure, kubectl, node, owner, plan, reach, router } from '../kubernetes/cluster.ts'
 import { isAnsweredAlone } from '../lab/harness.ts'
 import { until } from '../until.ts'
-import { LAYER_2, SIX_SERVICES, serviceYaml, webServers } from '../workloads/index.ts'
+import { LAYER_2, SERVICES, serviceYaml, webServers } from '../workloads/index.ts'
 
-export const SERVICES = SIX_SERVICES
-const MANIFEST = [LAYER_2, webServers('web'), ...SIX_SERVICES.map(name => serviceYaml(name, 'web'))].join('')
+const MANIFEST = [LAYER_2, webServers('web'), ...SERVICES.map(name => serviceYaml(name, 'web'))].join('')
 
-const addresses = async () => (await Promise.all(SIX_SERVICES.map(addressesOf))).flat()
+const addresses = async () => (await Promise.all(SERVICES.map(addressesOf))).flat()
 
 export class Load {
   /** The address of each Service at the start. */

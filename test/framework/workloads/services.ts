@@ -1,7 +1,7 @@
 import { type Fields, mapping } from './fields.ts'
 
 /** Names of Services. With so many, each of three nodes has an address. */
-export const SIX_SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
+export const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
 
 /** A Service of type LoadBalancer for the Pods with the label `app`. `spec` and `metadata` are further fields. */
 export function serviceYaml(name: string, app: string, spec: Fields = '', metadata: Fields = ''): string {
