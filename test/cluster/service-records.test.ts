@@ -8,7 +8,6 @@ import { must } from '../../src/lab/index.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import {
   addressesOf,
-  apply,
   dir,
   emptyCluster,
   kube,
@@ -162,7 +161,8 @@ describe("the controller's records", needs(RELEASE), () => {
     // In this order, Services without a record would swap their addresses.
     for (const [index, name] of [...SERVICES.entries()].reverse()) {
       const metadata = `metadata: ${JSON.stringify({ name, annotations: backup[index]!.annotations })}`
-      await apply(serviceYaml(name, 'web').replace(/^metadata: .*/m, metadata))
+      const input = serviceYaml(name, 'web').replace(/^metadata: .*/m, metadata)
+      await must(['kubectl', 'create', '-f', '-'], { input })
       assert.deepEqual(await addressesOf(name), [load.addresses[index]])
     }
   })

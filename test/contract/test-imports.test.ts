@@ -12,8 +12,6 @@ const ALLOWED = [
   // It checks that every cluster has a part.
   ['test/contract/parts.test.ts', 'test/cluster/clusters.ts'],
   ['test/contract/parts.test.ts', 'test/upstream/clusters.ts'],
-  // It runs an experiment of the comparison with upstream.
-  ['test/cluster/stopped-node.test.ts', 'test/upstream/'],
 ] as const
 
 function importsOf(file: string): string[] {

@@ -91,10 +91,9 @@ test('nothing else is tolerated in a link flap', () => {
     assert.equal(failuresOf(result).length, 1)
 })
 
-test('resets by default are tolerated when a node wakes, and not when it boots', () => {
+test('resets when a node returns fail the test if upstream has none', () => {
   const phases = resultOf(KEPT, RESET).phases.map(phase => ({ ...phase, name: 'return' as const }))
-  assert.match(toleratedOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
-  assert.equal(failuresOf({ cluster: 'workers', event: 'reboot', phases }).length, 1)
+  assert.match(failuresOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
 })
 
 test('after the boot of a single node, up to 5 s more are tolerated', () => {

@@ -61,24 +61,21 @@ export function tableOf(results: readonly EventResult[]): string {
 export function failuresOf(result: EventResult): string[] {
   const { cluster, event, error } = result
   if (error !== undefined) return [`${cluster}, ${event}: not measured: ${error}`]
-  return linesOf(result, (phase, ours, difference) => !isTolerated(result, phase, ours, difference))
+  return linesOf(result, (ours, difference) => !isTolerated(result, ours, difference))
 }
 
 /** Where ours is worse for a known reason, which does not fail the test. */
 export function toleratedOf(result: EventResult): string[] {
-  return linesOf(result, (phase, ours, difference) => isTolerated(result, phase, ours, difference))
+  return linesOf(result, (ours, difference) => isTolerated(result, ours, difference))
 }
 
-function linesOf(
-  result: EventResult,
-  isWanted: (phase: Phase, ours: Measurement, difference: Difference) => boolean,
-): string[] {
+function linesOf(result: EventResult, isWanted: (ours: Measurement, difference: Difference) => boolean): string[] {
   const { cluster, event, phases } = result
   return phases.flatMap(phase =>
     phase.measurements.flatMap(one => {
       const where = `${cluster}, ${titleOf(event, phase)} (${one.installation}, ${columnOf(one)})`
       return reasonsOf(one, phase, result)
-        .filter(difference => isWanted(phase, one, difference))
+        .filter(difference => isWanted(one, difference))
         .map(({ text }) => `${where}: ${text}`)
     }),
   )

@@ -1,20 +1,16 @@
 /** Where ours is known to be worse than upstream. The report shows these differences, and the test passes. */
-import type { Difference, EventResult, Phase, Service } from './results.ts'
+import type { Difference, EventResult, Service } from './results.ts'
 
 const MAX_EXTRA_BOOT_SECONDS = 5
 
 export function isTolerated(
   { cluster, event }: EventResult,
-  phase: Phase,
   { installation, protocol }: Service,
   { figure, extraSeconds = Infinity }: Difference,
 ): boolean {
-  const isDefaultReset = installation === 'default' && protocol === 'layer2' && figure === 'reset'
   // While a link is down, no other node can tell a flap from a crash. So a failover that is faster than upstream's also
   // happens in flaps that upstream sits out, and only the privileged node agent can keep their connections.
-  if (event === 'link-flap') return isDefaultReset
-  // Upstream's speaker sends no gratuitous ARP when it wakes, so clients stay with a node that has withdrawn the address.
-  if (event === 'hang' || event === 'server-hang') return phase.name === 'return' && isDefaultReset
+  if (event === 'link-flap') return installation === 'default' && protocol === 'layer2' && figure === 'reset'
   // Node.js needs more CPU time to start than Go, and a booting node has none to spare.
   if (event === 'power-loss-all') return cluster === 'one-node' && extraSeconds <= MAX_EXTRA_BOOT_SECONDS
   return false

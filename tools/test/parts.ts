@@ -15,7 +15,7 @@ const TABLE: readonly Row[] = [
   ['seeds/simulation', 'ci', undefined, 'simulation --ci'],
   ['seeds/returning-node', 'ci', undefined, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
   ['seeds/missing-secret', 'ci', undefined, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
-  ['seeds/any-fault', 'ci', undefined, 'robustness --seed 102 --minutes 0.6'],
+  ['seeds/stopped-node', 'ci', undefined, 'robustness --seed 8477 --minutes 0.5'],
   ['cluster/main', 'ci', undefined, 'cluster --cluster main'],
 
   ['debian/12', 'release', undefined, 'debian bookworm'],

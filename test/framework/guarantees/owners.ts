@@ -99,16 +99,17 @@ export function noFailBack(run: Run, subject: Subject): Judge {
       )
     }),
   )
-  // Beside a node that runs without its speaker, the announcer is only the interim owner.
+  const runningIn = ({ faults }: Moment) =>
+    options.nodes.filter(node => faults.hasLink(node) && faults.runsPrograms(node))
+  // The announcer is only the interim owner beside a node that runs without its speaker, or if it has lost most nodes.
   const isSoleOwner = byNode(run, owner =>
     throughout(
       moments,
       [boundMs('recorded'), 0],
       moment =>
         moment.announcers[address]?.join() === owner &&
-        options.nodes.every(
-          node => isHealthy(node, moment) || !moment.faults.hasLink(node) || !moment.faults.runsPrograms(node),
-        ),
+        2 * runningIn(moment).length >= options.nodes.length &&
+        runningIn(moment).every(node => isHealthy(node, moment)),
     ),
   )
   let recorded: string | undefined
