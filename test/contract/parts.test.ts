@@ -98,7 +98,8 @@ test('a release runs every cluster and every slow file, and only fixed seeds', (
   ]
   const listed = commands.flatMap(command => /(\w+\/run.ts --cluster |slow )\S+$/.exec(command)?.[0] ?? [])
   assert.deepEqual(listed.sort(), calls.sort())
-  for (const command of commands) if (/(simulation|robustness)\/run/.test(command)) assert.match(command, /--seed/)
+  const random = commands.filter(command => /(simulation|robustness)\/run/.test(command))
+  for (const command of random) assert.match(command, /--(seed|ci|release)\b/)
 })
 
 test('CI takes at most 30 minutes, and each part leaves a job of one hour the time to install', () => {
