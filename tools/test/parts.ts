@@ -9,14 +9,14 @@ export type Tier = (typeof TIERS)[number]
 type Row = readonly [name: string, tier: Tier, minutes: number | undefined, runner: `${RunnerName}${string}`]
 
 const TABLE: readonly Row[] = [
-  ['static', 'ci', undefined, 'static'],
-  ['quick', 'commit', undefined, 'quick'],
-  ['long', 'ci', undefined, 'long'],
-  ['seeds/simulation', 'ci', undefined, 'simulation --ci'],
-  ['seeds/returning-node', 'ci', undefined, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
-  ['seeds/missing-secret', 'ci', undefined, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
-  ['seeds/stopped-node', 'ci', undefined, 'robustness --seed 8477 --minutes 0.5'],
-  ['cluster/main', 'ci', undefined, 'cluster --cluster main'],
+  ['static', 'ci', 0.7, 'static'],
+  ['quick', 'commit', 3, 'quick'],
+  ['long', 'ci', 15.6, 'long'],
+  ['seeds/simulation', 'ci', 1.3, 'simulation --ci'],
+  ['seeds/returning-node', 'ci', 1, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
+  ['seeds/missing-secret', 'ci', 1.3, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
+  ['seeds/stopped-node', 'ci', 1.1, 'robustness --seed 8477 --minutes 0.5'],
+  ['cluster/main', 'ci', 4.7, 'cluster --cluster main'],
 
   ['debian/12', 'release', undefined, 'debian bookworm'],
   ['debian/13', 'release', undefined, 'debian trixie'],
@@ -35,8 +35,8 @@ const TABLE: readonly Row[] = [
   ['slow/examples', 'release', undefined, 'slow test/e2e/examples.slow.test.ts'],
   ['slow/hundred', 'release', undefined, 'slow test/simulation/cases/hundred.slow.test.ts'],
   ['slow/keep-connections', 'release', undefined, 'slow test/e2e/keep-connections.slow.test.ts'],
-  ['slow/lasting-faults', 'release', undefined, 'slow test/e2e/lasting-faults.slow.test.ts'],
-  ['slow/leaks', 'release', undefined, 'slow test/e2e/leaks.slow.test.ts'],
+  ['slow/lasting-faults', 'release', 2.8, 'slow test/e2e/lasting-faults.slow.test.ts'],
+  ['slow/leaks', 'release', 2.6, 'slow test/e2e/leaks.slow.test.ts'],
   ['slow/package', 'release', undefined, 'slow test/e2e/package.slow.test.ts'],
   ['slow/page', 'release', undefined, 'slow test/e2e/page.slow.test.ts'],
   ['slow/paused-machine', 'release', undefined, 'slow test/e2e/paused-machine.slow.test.ts'],
