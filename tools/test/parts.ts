@@ -18,8 +18,8 @@ const TABLE: readonly Row[] = [
   ['seeds/stopped-node', 'ci', 1.1, 'robustness --seed 8477 --minutes 0.5'],
   ['cluster/main', 'ci', 4.7, 'cluster --cluster main'],
 
-  ['debian/12', 'release', undefined, 'debian bookworm'],
-  ['debian/13', 'release', undefined, 'debian trixie'],
+  ['debian/12', 'release', 12, 'debian bookworm'],
+  ['debian/13', 'release', 12, 'debian trixie'],
   ['kernel', 'release', undefined, 'kernel'],
   ['simulation/fixed', 'release', undefined, 'simulation --release'],
   ['robustness/lab', 'release', undefined, 'robustness --seed 7 --minutes 5'],
