@@ -43,8 +43,13 @@ function waitsIn(entries: readonly (Entry | undefined)[]): LoggedError[] {
 /** A process repeats an error that lasts within this time. It has got over earlier ones. */
 const RECENT_SECONDS = MAX_LOG_PAUSE_MS / 1000 + 120
 
-/** A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. */
-const WITH_API_SERVER: readonly unknown[] = ['watch', 'leaderElection', 'authorizeScrape']
+/**
+ * A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. If it
+ * lacks the permission to ask, it logs only a warning: the API server has answered then.
+ */
+function failsWithApiServer({ op, level }: Entry = {}): boolean {
+  return op === 'watch' || op === 'leaderElection' || (op === 'authorizeScrape' && level === 'error')
+}
 
 /** Of a process that is ready and does not do its work: what fails with the API server, or for the Service. */
 export async function complaintsOf(
@@ -55,7 +60,7 @@ export async function complaintsOf(
 ): Promise<LoggedError[]> {
   const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
   const lasting = entries.filter((entry, index) => !entries.slice(index).some(later => isRecoveryFrom(entry, later)))
-  const general = lasting.filter(entry => WITH_API_SERVER.includes(entry?.op))
+  const general = lasting.filter(entry => failsWithApiServer(entry))
   const own = component === 'controller' && service ? lasting.filter(entry => isAbout(entry, service)) : []
   return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
 }
