@@ -5,7 +5,7 @@ import { commandOf, needOf, RUNNERS, type RunnerName } from './runners.ts'
 export const TIERS = ['commit', 'ci', 'release', 'weekly'] as const
 export type Tier = (typeof TIERS)[number]
 
-/** The runner says what the part needs. The minutes are measured on two cores, without the installation. */
+/** The runner says what the part needs. The minutes are measured on two cores, with the programs installed. */
 type Row = readonly [name: string, tier: Tier, minutes: number | undefined, runner: `${RunnerName}${string}`]
 
 const TABLE: readonly Row[] = [
@@ -30,8 +30,8 @@ const TABLE: readonly Row[] = [
   ['slow/console', 'release', undefined, 'slow test/e2e/console.slow.test.ts'],
   ['slow/dhcp-wire', 'release', undefined, 'slow test/e2e/dhcp-wire.slow.test.ts'],
   ['slow/dhcp', 'release', undefined, 'slow test/e2e/dhcp.slow.test.ts'],
-  ['slow/diagnose', 'release', undefined, 'slow test/faults/diagnose.slow.test.ts'],
-  ['slow/dockerfile', 'release', undefined, 'slow test/e2e/dockerfile.slow.test.ts'],
+  ['slow/diagnose', 'release', 4.4, 'slow test/faults/diagnose.slow.test.ts'],
+  ['slow/dockerfile', 'release', 1.3, 'slow test/e2e/dockerfile.slow.test.ts'],
   ['slow/examples', 'release', undefined, 'slow test/e2e/examples.slow.test.ts'],
   ['slow/hundred', 'release', undefined, 'slow test/simulation/cases/hundred.slow.test.ts'],
   ['slow/keep-connections', 'release', undefined, 'slow test/e2e/keep-connections.slow.test.ts'],
@@ -49,7 +49,7 @@ const TABLE: readonly Row[] = [
   ['slow/wait-for-client', 'release', undefined, 'slow test/faults/wait-for-client.slow.test.ts'],
   ['cluster/switch', 'release', 3, 'cluster --cluster switch'],
   ['cluster/goaway', 'release', undefined, 'cluster --cluster goaway'],
-  ['cluster/health', 'release', undefined, 'cluster --cluster health'],
+  ['cluster/health', 'release', 10.6, 'cluster --cluster health'],
   ['cluster/iptables', 'release', undefined, 'cluster --cluster iptables'],
   ['cluster/frr', 'release', undefined, 'cluster --cluster frr'],
   ['cluster/k3s', 'release', undefined, 'cluster --cluster k3s'],
