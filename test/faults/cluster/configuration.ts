@@ -4,7 +4,7 @@ import { rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { resourceYaml } from '../../framework/workloads/index.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
-import { poolWithService } from '../objects.ts'
+import { pool, poolWithService, service } from '../objects.ts'
 import { all } from '../scene.ts'
 import { answers, atOnce, inTurn, newClientFails, paths } from '../symptoms.ts'
 import { change, createUnchecked, localApp, OFFICE, podIsReady, setField, withNewSpeakers } from './scene.ts'
@@ -48,15 +48,15 @@ export const ADVERTISEMENTS: readonly Fault[] = [
     advises: /env=prod\b.*env=production/,
   },
   {
-    name: 'the pool has the address of a node',
-    async provoke(scene) {
-      const advertisement = resourceYaml('L2Advertisement', 'clash', { ipAddressPools: ['clash'] })
-      const forget = () => scene.onEveryNode(node => scene.exec(node, 'ip neighbor flush 192.168.10.13', ':'))
-      return all(forget, await createUnchecked(scene, poolWithService('clash', '192.168.10.13/32') + advertisement))
+    name: 'the pool has only the address of a node, and the Service has the port of SSH',
+    provoke(scene) {
+      const ssh = { ports: [{ port: 22, targetPort: 8080 }] }
+      const request = { annotations: { 'metallb.io/address-pool': 'clash' } }
+      return createUnchecked(scene, pool('clash', '192.168.10.13/32') + service('clash', ssh, request))
     },
     service: 'clash',
     shows: atOnce,
-    says: /node3/,
+    says: /port TCP\/22 from SSH/,
   },
   {
     name: 'with policy Local, the advertisement selects a node without endpoint',
