@@ -115,7 +115,10 @@ export const BGP: readonly Fault[] = [
     shows: sessionsUp(0),
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
     ...routed,
-    says: /TTL security/,
+    // BIRD sets the minimum TTL after it has accepted the connection, so a quick OPEN still passes. The node then
+    // counts the session as established, and sees only that its later segments are lost.
+    says: /TTL security|does not acknowledge the node's TCP segments/,
+    advises: /metallb\.io\/ttl-security/,
   },
   {
     name: 'the router takes fewer routes than there are',
