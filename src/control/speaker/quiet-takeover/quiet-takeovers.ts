@@ -173,13 +173,13 @@ export class QuietTakeovers {
   #takeOver(admitted: Admitted, state: ClusterState, planner: PreviousOwnerPlanner): void {
     const { node: self, clock, macsOf } = this.#options
     const { key } = admitted.service
-    const owners = planner
-      .stoppedBefore(self, admitted)
-      .filter(node => clock.monotonic() - stoppedAt(node, state) < FRESH_MS)
-    // Clients use the first of these nodes in the election. The later ones have only answered in its name.
-    const [elected] = owners
-    if (elected === undefined || this.#otherOwners.mayHaveClients(admitted, owners, state)) return
+    const owners = planner.stoppedBefore(self, admitted)
+    const justStopped = owners.filter(node => clock.monotonic() - stoppedAt(node, state) < FRESH_MS)
+    // Replies name the first of these nodes in the election. The later ones have only answered in its name.
+    const [elected] = justStopped
+    if (elected === undefined || this.#otherOwners.mayHaveClients(admitted, justStopped, state)) return
     this.#previousMacs.set(key, macsOf(elected))
+    // Clients may still use a node whose speaker stopped earlier, and its interim owner no longer watches it.
     owners.sort((a, b) => stoppedAt(b, state) - stoppedAt(a, state))
     this.#absentOwners.set(key, owners)
     this.#counter.inc()
