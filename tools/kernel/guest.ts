@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, cpSync, globSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { must } from '../../src/lab/command.ts'
@@ -20,7 +20,7 @@ const KERNEL_PARAMETERS = [
   'no_timer_check tsc=reliable nowatchdog', // these checks fail on a busy host
 ].join(' ')
 
-const KVM = { accel: 'kvm', cpu: 'host' }
+/** KVM is not used: inside some virtual machines /dev/kvm opens, but the guest hangs while it boots. */
 const EMULATION = {
   accel: 'tcg',
   /** Has no AVX, which is slow to emulate. */
@@ -37,10 +37,9 @@ export async function runInGuest(commands: readonly Command[], dir: string): Pro
   const codesFile = join(dir, 'exit-codes')
   writeFileSync(codesFile, '')
   writeFileSync(join(dir, 'commands.sh'), scriptOf(commands, codesFile))
-  const processor = hasKvm() ? KVM : EMULATION
-  console.log(`metallb: booting Linux ${version} in QEMU, ${processor === KVM ? 'with KVM' : 'emulated (no KVM here)'}`)
+  console.log(`metallb: booting Linux ${version} in QEMU`)
   await runQemu({
-    ...processor,
+    ...EMULATION,
     smp: '1',
     m: '2G',
     nic: 'none',
@@ -69,16 +68,6 @@ async function runQemu(options: Readonly<Record<string, string | string[]>>): Pr
   const [code] = await once(qemu, 'close')
   if (qemu.killed) throw new Error(`the virtual machine did not finish within ${MAX_MINUTES} minutes`)
   if (code !== 0) throw new Error('QEMU failed: see its message above')
-}
-
-/** A container can have the device without the permission to open it. */
-function hasKvm(): boolean {
-  try {
-    closeSync(openSync('/dev/kvm', 'r+'))
-    return true
-  } catch {
-    return false
-  }
 }
 
 function scriptOf(commands: readonly Command[], codesFile: string): string {
