@@ -5,24 +5,27 @@ import { commandOf, needOf, RUNNERS, type RunnerName } from './runners.ts'
 export const TIERS = ['commit', 'ci', 'release', 'weekly'] as const
 export type Tier = (typeof TIERS)[number]
 
-/** The runner says what the part needs. The minutes are measured on two cores, with the programs installed. */
+/**
+ * The runner says what the part needs. The minutes are measured on two cores, with the programs installed. A slow
+ * processor can take 1.6 times as long.
+ */
 type Row = readonly [name: string, tier: Tier, minutes: number | undefined, runner: `${RunnerName}${string}`]
 
 const TABLE: readonly Row[] = [
-  ['static', 'ci', 0.7, 'static'],
-  ['quick', 'commit', 3, 'quick'],
-  ['long', 'ci', 11.5, 'long'],
-  ['demo', 'ci', 0.5, 'demo'],
-  ['seeds/simulation', 'ci', 1.3, 'simulation --ci'],
+  ['static', 'ci', 0.6, 'static'],
+  ['quick', 'commit', 2.5, 'quick'],
+  ['long', 'ci', 7, 'long'],
+  ['demo', 'ci', 0.3, 'demo'],
+  ['seeds/simulation', 'ci', 0.9, 'simulation --ci'],
   ['seeds/returning-node', 'ci', 1, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
   ['seeds/missing-secret', 'ci', 1.3, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
   ['seeds/stopped-node', 'ci', 1.1, 'robustness --seed 8477 --minutes 0.5'],
-  ['cluster/main', 'ci', 4.7, 'cluster --cluster main'],
+  ['cluster/main', 'ci', 4.6, 'cluster --cluster main'],
 
-  ['extended', 'release', undefined, 'extended'],
+  ['extended', 'release', 10.3, 'extended'],
   ['debian/12', 'release', 14.3, 'debian bookworm'],
   ['debian/13', 'release', 10.9, 'debian trixie'],
-  ['kernel', 'release', undefined, 'kernel'],
+  ['kernel', 'release', 4.3, 'kernel'],
   ['simulation/fixed', 'release', 11.6, 'simulation --release'],
   ['robustness/lab', 'release', 6, 'robustness --seed 7 --minutes 5'],
   ['robustness/kubernetes', 'release', 6.3, 'robustness --seed 7 --minutes 5 --cluster'],
@@ -45,11 +48,11 @@ const TABLE: readonly Row[] = [
   ['slow/package', 'release', 3.1, 'slow test/e2e/package.slow.test.ts'],
   ['slow/page', 'release', 4, 'slow test/e2e/page.slow.test.ts'],
   ['slow/paused-machine', 'release', 0.7, 'slow test/e2e/paused-machine.slow.test.ts'],
-  ['slow/planted', 'release', 0.9, 'slow test/simulation/planted/planted.slow.test.ts'],
+  ['slow/planted', 'release', 0.8, 'slow test/simulation/planted/planted.slow.test.ts'],
   ['slow/prefix-bgp', 'release', 1.1, 'slow test/e2e/prefix-bgp.slow.test.ts'],
   ['slow/prefix', 'release', 4.1, 'slow test/e2e/prefix.slow.test.ts'],
   ['slow/racks', 'release', 5.2, 'slow test/e2e/racks.slow.test.ts'],
-  ['slow/release', 'release', undefined, 'slow test/e2e/release.slow.test.ts'],
+  ['slow/release', 'release', 0.7, 'slow test/e2e/release.slow.test.ts'],
   ['slow/status', 'release', 1.2, 'slow test/e2e/status.slow.test.ts'],
   ['slow/wait-for-client', 'release', 2.8, 'slow test/faults/wait-for-client.slow.test.ts'],
   ['cluster/switch', 'release', 3.9, 'cluster --cluster switch'],
@@ -64,7 +67,7 @@ const TABLE: readonly Row[] = [
   ['cluster/deploy-one', 'release', 2.5, 'cluster --cluster deploy-one'],
   ['cluster/oldest', 'release', 3.8, 'cluster --cluster oldest'],
   ['cluster/oldest-deploy', 'release', 3.6, 'cluster --cluster oldest-deploy'],
-  ['cluster/quiet', 'release', undefined, 'cluster --cluster quiet'],
+  ['cluster/quiet', 'release', 15.9, 'cluster --cluster quiet'],
   ['cluster/install', 'release', 9.6, 'cluster --cluster install'],
   ['cluster/operator', 'release', 4.2, 'cluster --cluster operator'],
   ['cluster/keeping', 'release', 3.2, 'cluster --cluster keeping'],
@@ -82,7 +85,7 @@ const TABLE: readonly Row[] = [
   ['cluster/diagnose', 'release', 27.4, 'cluster --cluster diagnose'],
   ['cluster/values', 'release', 7, 'cluster --cluster values'],
   ['cluster/versions', 'release', 9, 'cluster --cluster versions'],
-  ['cluster/upstream', 'release', undefined, 'cluster --cluster upstream'],
+  ['cluster/upstream', 'release', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'release', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'release', 3.7, 'cluster --cluster rollout'],
   ['cluster/open', 'release', 3.5, 'cluster --cluster open'],
@@ -95,11 +98,11 @@ const TABLE: readonly Row[] = [
   ['upstream/workers', 'release', undefined, 'upstream --cluster workers'],
   ['upstream/three-servers', 'release', undefined, 'upstream --cluster three-servers'],
   ['upstream/behind-ingress', 'release', 6.5, 'upstream --cluster behind-ingress'],
-  ['upstream/two-nodes', 'release', undefined, 'upstream --cluster two-nodes'],
+  ['upstream/two-nodes', 'release', 7.9, 'upstream --cluster two-nodes'],
   ['upstream/firewall', 'release', 4.5, 'upstream --cluster firewall'],
   ['upstream/one-node', 'release', undefined, 'upstream --cluster one-node'],
 
-  ['simulation/fresh', 'weekly', undefined, 'simulation --minutes 30'],
+  ['simulation/fresh', 'weekly', 30, 'simulation --minutes 30'],
   ['robustness/fresh', 'weekly', 10.8, 'robustness --minutes 10'],
 ]
 
