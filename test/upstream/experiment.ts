@@ -1,7 +1,9 @@
 /** Installs once, and then for each event: brings the cluster to the same state, runs the event and measures. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type PodResource, pods } from '../../src/api/index.ts'
-import { apply, client, kube, kubectl } from '../framework/kubernetes/cluster.ts'
+import { type PodResource, pods, services } from '../../src/api/index.ts'
+import { objectKey } from '../../src/core/object.ts'
+import { removeOwner } from '../../src/inspect/maintenance/index.ts'
+import { apply, client, kube } from '../framework/kubernetes/cluster.ts'
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
 import { OpenConnections } from '../framework/traffic/connections/index.ts'
@@ -122,14 +124,7 @@ export class Experiment {
     try {
       await until(
         async () => {
-          // Without fail-back, the addresses would stay where the last event has left them.
-          await kubectl(
-            'annotate',
-            'services',
-            '--all',
-            `--namespace=${WORKLOAD_NAMESPACE}`,
-            'controller.metallb.io/layer2-owner-',
-          )
+          await removeOwnerRecords()
           return await holdsBy(Date.now() + QUIET_MS, () => watch.answeredOnlyBy(owners, 10))
         },
         `only ${this.#node.name} to answer for ${addresses.join(', ')}`,
@@ -231,6 +226,15 @@ function countLost(states: OpenConnections['states'], addresses: readonly string
     reset: all.length - open.length,
     hung: open.filter(({ confirmedAt }) => confirmedAt < Date.now() - QUIET_MS).length,
   }
+}
+
+/**
+ * Without fail-back, the addresses would stay where the last event has left them. Removing only the annotation is not
+ * enough, because the controller ignores that after five removals in quick succession.
+ */
+async function removeOwnerRecords(): Promise<void> {
+  for (const { metadata } of await kube.list(services, { namespace: WORKLOAD_NAMESPACE }))
+    await removeOwner(objectKey(metadata), kube)
 }
 
 function speakerRestarts(all: readonly PodResource[], { installation }: Service): number {

@@ -52,7 +52,7 @@ function outcomeOf(kept: readonly string[]): Outcome {
 }
 
 /** One write to the status changes the condition and the annotation together. @throws KubeError */
-async function removeOwner(key: string, kube: Pick<KubeApi, 'get' | 'replace'>): Promise<void> {
+export async function removeOwner(key: string, kube: Pick<KubeApi, 'get' | 'replace'>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       await kube.replace(services, withoutOwner(await kube.get(services, refOf(key))), 'status')
