@@ -95,7 +95,7 @@ const TABLE: readonly Row[] = [
   ['cluster/records', 'release', 3.8, 'cluster --cluster records'],
   ['cluster/release', 'release', 12.4, 'cluster --cluster release'],
   ['cluster/modes', 'release', 22.4, 'cluster --cluster modes'],
-  ['upstream/workers', 'release', undefined, 'upstream --cluster workers'],
+  ['upstream/workers', 'release', 14.4, 'upstream --cluster workers'],
   ['upstream/three-servers', 'release', 7.6, 'upstream --cluster three-servers'],
   ['upstream/behind-ingress', 'release', 6.5, 'upstream --cluster behind-ingress'],
   ['upstream/two-nodes', 'release', 7.9, 'upstream --cluster two-nodes'],
