@@ -100,7 +100,7 @@ const TABLE: readonly Row[] = [
   ['upstream/behind-ingress', 'release', 6.5, 'upstream --cluster behind-ingress'],
   ['upstream/two-nodes', 'release', 7.9, 'upstream --cluster two-nodes'],
   ['upstream/firewall', 'release', 4.5, 'upstream --cluster firewall'],
-  ['upstream/one-node', 'release', undefined, 'upstream --cluster one-node'],
+  ['upstream/one-node', 'release', 2.9, 'upstream --cluster one-node'],
 
   ['simulation/fresh', 'weekly', 30, 'simulation --minutes 30'],
   ['robustness/fresh', 'weekly', 10.8, 'robustness --minutes 10'],
