@@ -115,8 +115,8 @@ export const BGP: readonly Fault[] = [
     shows: sessionsUp(0),
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
     ...routed,
-    // BIRD sets the minimum TTL after it has accepted the connection, so a quick OPEN still passes. The node then
-    // counts the session as established, and sees only that its later segments are lost.
+    // Sometimes the router still answers the node's OPEN. The node then counts the session as established, and sees
+    // only that its later segments are lost.
     says: /TTL security|does not acknowledge the node's TCP segments/,
     advises: /metallb\.io\/ttl-security/,
   },

@@ -179,8 +179,8 @@ export class QuietTakeovers {
     const [elected] = justStopped
     if (elected === undefined || this.#otherOwners.mayHaveClients(admitted, justStopped, state)) return
     this.#previousMacs.set(key, macsOf(elected))
-    // Clients may still use a node whose speaker stopped earlier, and its interim owner no longer watches it.
     owners.sort((a, b) => stoppedAt(b, state) - stoppedAt(a, state))
+    // All previous owners are watched, because clients may still use one whose speaker stopped earlier.
     this.#absentOwners.set(key, owners)
     this.#counter.inc()
     for (const node of owners)
