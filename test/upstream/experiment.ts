@@ -62,7 +62,7 @@ export class Experiment {
     const fresh = new NewConnections(this.#addresses())
     let open: OpenConnections | undefined
     try {
-      await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event')
+      await awaitAnswers(fresh)
       const targets = this.#openTargets()
       open = await OpenConnections.open(client, targets, targets.length)
       // Otherwise the event would come at a fixed time after a session's start, and so after its last keepalive.
@@ -206,6 +206,14 @@ export class Experiment {
     })
     return { name, startedAt: new Date(from).toISOString(), seconds: (to - from) / 1000, measurements }
   }
+}
+
+async function awaitAnswers(fresh: NewConnections): Promise<void> {
+  await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event').catch(error => {
+    const failures = Map.groupBy(fresh.unanswered, ({ address }) => address)
+    const counts = [...failures].map(([address, { length }]) => `${length} connections to ${address} failed`)
+    throw new Error(`${error.message}: ${counts.join(', ')}`)
+  })
 }
 
 /** Waits for the condition until the deadline. To miss it is a result, not an error. */
