@@ -33,6 +33,8 @@ export function composeLayer2(
   const node = flags['node-name']
   const quietMs = readDuration(flags, 'quiet-takeover')
   const keepsConnections = flags['keep-connections-port'] !== 0
+  // A move breaks no connections that are kept, so a node that returns then calls its clients back at once.
+  const successorLimitMs = keepsConnections ? 0 : quietMs
   const takeovers = new QuietTakeovers({
     node,
     macsOf: previous => (flags['reply-with-previous-mac'] && membership.macsOf?.(previous)) || [],
@@ -42,13 +44,14 @@ export function composeLayer2(
     verdicts,
     lifecycle,
     reclaims: quietMs > 0,
+    successorLimitMs,
   })
   const hangReturn = new HangReturn({
     node,
     claims: responder,
     membership,
     lifecycle,
-    limitMs: keepsConnections ? 0 : quietMs,
+    limitMs: successorLimitMs,
     clock,
     log,
   })

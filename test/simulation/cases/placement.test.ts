@@ -1,8 +1,8 @@
 /** Which node gets an address: hold-down, balance, kube-proxy, drains and the configuration. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ipAddressPools, nodes } from '../../../src/api/index.ts'
-import { named, nodeObject } from '../kubernetes/objects.ts'
+import { ipAddressPools } from '../../../src/api/index.ts'
+import { named } from '../kubernetes/objects.ts'
 import { plainSetup, servicePlan } from '../setup.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
@@ -123,16 +123,6 @@ test('nothing moves when kube-proxy stops on all nodes, and starts again on one 
     repair()
     await trial.expectNoMove(6000)
   }
-})
-
-test('a node without a Node object loses its addresses, and gets them back with it', async () => {
-  const trial = await Trial.start(4)
-  const before = trial.owners
-  const name = before[0]!
-  trial.world.kube.remove(nodes, { name })
-  await trial.within(2000, () => trial.isAmong(trial.except(name)) && trial.isAmong(trial.nodes))
-  trial.world.kube.put(nodes, nodeObject(name, trial.world.faults, true))
-  await trial.expectOwners(2000, before)
 })
 
 test('addresses whose pools were deleted keep one owner, also after a reboot', async () => {

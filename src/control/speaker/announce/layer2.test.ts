@@ -127,6 +127,8 @@ test('the end of a quiet takeover reaches the responder, although the announceme
     previousOwners: () => [],
     subscribe: () => () => {},
     finish: () => {},
+    dependsOnAllNodes: () => false,
+    leavesClients: () => false,
     isReclaimed: () => false,
     committed: () => {},
   } as unknown as QuietTakeovers

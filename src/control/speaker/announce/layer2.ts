@@ -94,21 +94,22 @@ export class Layer2Protocol implements AnnounceProtocol {
 
     const announce = (admitted: Admitted, decision: Layer2Decision): Announcement => {
       const { key } = admitted.service
-      const wasInterimOwner = this.isInterimOwner(key)
+      const hadLeftClients = this.leavesClients(key)
       const isNew = !this.#announced.has(key)
       if (review?.announces(admitted, isNew)) this.#dirty = true
       if (!isNew) hangReturn?.review(admitted, state)
       if (isNew && joinsOthers) this.#elsewhere.notify(key)
-      if (wasInterimOwner && !this.isInterimOwner(key)) this.#listeners.notify(key)
+      if (hadLeftClients && !this.leavesClients(key)) this.#listeners.notify(key)
       // A quiet takeover can end when the node that has the clients changes, wherever that node is in the election.
-      const isQuiet = takeovers?.previousOwnersOf(key).length || hangReturn?.suppresses(key)
+      const isQuiet = takeovers?.dependsOnAllNodes(key) || hangReturn?.suppresses(key)
       return { ...this.#announcementOf(admitted, decision, local), dependsOn: isQuiet ? 'all' : decision.dependsOn }
     }
 
     const standBy = (admitted: Admitted, decision: Layer2Decision): NotAnnounced => {
       const { key } = admitted.service
-      review?.refuses(key)
+      review?.refuses(admitted, this.#announced.has(key))
       if (decision.hasOwner) this.#elsewhere.notify(key)
+      if (takeovers?.dependsOnAllNodes(key)) return { ...decision, dependsOn: 'all' }
       const owner = decision.standbyFor
       if (owner === undefined) return decision
       // This node is next in the election. It prepares its announcement now, so that a failover needs no election.
@@ -235,6 +236,11 @@ export class Layer2Protocol implements AnnounceProtocol {
    */
   isInterimOwner(service: string): boolean {
     return this.#options.takeovers?.previousMacsOf(service) !== undefined
+  }
+
+  /** Whether this node has taken the Service without calling its clients. `onChange` reports the end. */
+  leavesClients(service: string): boolean {
+    return this.#options.takeovers?.leavesClients(service) ?? false
   }
 
   /** Whether clients probably use another node, so that this one must not be recorded as the owner. */

@@ -108,11 +108,11 @@ export class Repetitions implements Task {
     if (!this.#alarm.armed) this.#scheduleTick()
   }
 
-  /** The clients of an interim owner move only when it becomes the real owner. */
+  /** After a quiet takeover, the series begins only when the clients are to move. */
   #followService(service: string): void {
     const { layer2 } = this.#options
     if (layer2.addressesOf(service).length === 0) this.#series.delete(service)
-    else if (!layer2.isInterimOwner(service) && this.#elsewhere.delete(service)) this.begin(service)
+    else if (!layer2.leavesClients(service) && this.#elsewhere.delete(service)) this.begin(service)
   }
 
   /**

@@ -37,6 +37,7 @@ function speaker(reclaims = false) {
     metrics,
     log,
     reclaims,
+    successorLimitMs: 60_000,
     lifecycle: startLifecycle({ membership: new FakeMembership(NODES), clock }),
     verdicts: { watch },
     macsOf: () => [],
@@ -242,13 +243,14 @@ function look({ takeovers }: ReturnType<typeof speaker>, scenario: Scenario, sto
   const nodes = NODES.map(name => aNode(name, { addresses: [ADDRESS] }))
   const state = { ...aClusterState({ nodes, ...scenario }), absentSpeakers: new Map(Object.entries(stopped)) }
   const review = takeovers.review(state)
+  const admitted = (service: Service) => {
+    const admission = admit(service, state.config)
+    assert.ok('pool' in admission)
+    return admission
+  }
   return {
-    announces: (service: Service, isNew: boolean) => {
-      const admitted = admit(service, state.config)
-      assert.ok('pool' in admitted)
-      return review.announces(admitted, isNew)
-    },
-    refuses: (service: Service) => review.refuses(service.key),
+    announces: (service: Service, isNew: boolean) => review.announces(admitted(service), isNew),
+    refuses: (service: Service) => review.refuses(admitted(service), false),
   }
 }
 const web = aService({ ips: ['192.168.1.241'] })

@@ -6,22 +6,14 @@ import {
 } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
-import {
-  type Clock,
-  type Counter,
-  LAYER2_METRICS,
-  type Logger,
-  type Metrics,
-  type PreviousOwner,
-} from '../../../ports/index.ts'
+import { type Counter, LAYER2_METRICS, type Logger, type Metrics, type PreviousOwner } from '../../../ports/index.ts'
 import type { VerdictSource } from '../../shared/node-verdict/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
+import { NodeDeletion, type NodeDeletionOptions } from './node-deletion.ts'
 import { OtherOwners } from './other-owners.ts'
 import { WatchedNodes } from './watched-nodes.ts'
 
-export interface TakeoverOptions {
-  readonly node: string
-  readonly clock: Clock
+export interface TakeoverOptions extends NodeDeletionOptions {
   readonly metrics: Metrics
   readonly log: Logger
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
@@ -56,17 +48,21 @@ export class QuietTakeovers {
   readonly #absentOwners = new Map<string, readonly string[]>()
   /** By Service: the node that answered while the speaker of this one was absent. */
   readonly #interimOwners = new Map<string, string>()
+  /** By Service: the node that answered while this one had no Node object, and with which clients stay. */
+  readonly #successors = new Map<string, string>()
   /** The Services for which this node is the interim owner, with the MACs of the node that their clients use. */
   readonly #previousMacs = new Map<string, readonly Mac[]>()
   /** Since the last report, by message. */
   readonly #notes = new Map<string, Note & { readonly services: number }>()
   readonly #otherOwners: OtherOwners
+  readonly #deletion: NodeDeletion
   /** As in the last review. */
   #nodes: ClusterState['nodes'] = new Map()
 
   constructor(options: TakeoverOptions) {
     this.#options = options
     this.#otherOwners = new OtherOwners(options.clock, FRESH_MS)
+    this.#deletion = new NodeDeletion(options)
     this.#watched = new WatchedNodes(options.verdicts)
     this.#counter = options.metrics.counter(LAYER2_METRICS.quietTakeovers)
   }
@@ -87,9 +83,13 @@ export class QuietTakeovers {
         if (planner && isNew && isReturning) this.#reclaim(admitted, planner)
         if (planner && isNew) this.#takeOver(admitted, state, planner)
         else if (planner) this.#reviewOwners(admitted, state, planner)
+        this.#reviewSuccessor(admitted, state, isNew)
         return this.previousOwnersOf(key).length !== before // owners are added only to a new Service
       },
-      refuses: service => {
+      refuses: (admitted, wasAnnounced) => {
+        const service = admitted.service.key
+        this.#deletion.review(admitted, state)
+        if (wasAnnounced) this.#deletion.noteWithdrawal(admitted, state)
         this.#otherOwners.noteRefusal(service, state)
         for (const node of this.#absentOwners.get(service) ?? []) this.#noteEnd(node, state)
         this.forget(service)
@@ -105,9 +105,19 @@ export class QuietTakeovers {
 
   /** Previous owners of the Service's addresses, the last one first. */
   previousOwnersOf(service: string): readonly string[] {
-    const interim = this.#interimOwners.get(service)
+    const last = this.#interimOwners.get(service) ?? this.#successors.get(service)
     const absent = this.#absentOwners.get(service) ?? []
-    return interim === undefined ? absent : [interim, ...absent]
+    return last === undefined ? absent : [last, ...absent]
+  }
+
+  /** Whether a change of any node calls for a review of the Service, also if it does not change the election. */
+  dependsOnAllNodes(service: string): boolean {
+    return this.previousOwnersOf(service).length > 0 || this.#deletion.successorFor(service) !== undefined
+  }
+
+  /** Whether this node answers for the Service, and leaves its clients with another node. */
+  leavesClients(service: string): boolean {
+    return this.#previousMacs.has(service) || this.#successors.has(service)
   }
 
   /** Whether this node takes the Service back, and its clients are to stay with no other node. */
@@ -117,13 +127,16 @@ export class QuietTakeovers {
 
   /** The previous owners of all Services. */
   previousOwners(): PreviousOwner[] {
-    const nodes = new Set([...this.#interimOwners.values(), ...this.#absentOwners.values()].flat())
+    const nodes = new Set(
+      [...this.#interimOwners.values(), ...this.#successors.values(), ...this.#absentOwners.values()].flat(),
+    )
     return [...nodes].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
   }
 
   forget(service: string): void {
     this.#absentOwners.delete(service)
     this.#interimOwners.delete(service)
+    this.#successors.delete(service)
     this.#previousMacs.delete(service)
   }
 
@@ -147,6 +160,7 @@ export class QuietTakeovers {
         if (!lifecycle.conduct.awaitsRelease) listener()
       }),
       this.#watched.listeners.add(listener),
+      this.#deletion.subscribe(listener),
     ]
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe()
@@ -198,6 +212,17 @@ export class QuietTakeovers {
     if (lost.length > 0) this.forget(key)
   }
 
+  #reviewSuccessor(admitted: Admitted, state: ClusterState, isNew: boolean): void {
+    const { key } = admitted.service
+    this.#deletion.review(admitted, state)
+    const node = this.#deletion.successorFor(key)
+    if (node === undefined) this.#successors.delete(key)
+    else if (isNew) {
+      this.#successors.set(key, node)
+      this.#note({ event: 'quietTakeover', node, msg: `took back from ${node}, gratuitous ARP suppressed` })
+    }
+  }
+
   #noteEnd(node: string, state: ClusterState): void {
     const { code, message } = this.#watched.objectionTo(node) ?? whyEnded(node, state)
     const msg = `gratuitous ARP no longer suppressed for ${node}: ${message}`
@@ -213,7 +238,7 @@ export interface TakeoverReview {
   /** This node announces the Service. Answers whether its previous owners changed. */
   announces(admitted: Admitted, isNew: boolean): boolean
   /** This node does not announce the Service. */
-  refuses(service: string): void
+  refuses(admitted: Admitted, wasAnnounced: boolean): void
 }
 
 function stoppedAt(node: string, { absentSpeakers }: ClusterState): number {

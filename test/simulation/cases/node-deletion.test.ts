@@ -1,0 +1,60 @@
+/** A node whose Node object is deleted and created again moves its clients only once, for as long as that is safe. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { nodes } from '../../../src/api/index.ts'
+import { nodeObject } from '../kubernetes/objects.ts'
+import { servicePlan } from '../setup.ts'
+import { QUIET_MS, Trial } from './trial.ts'
+
+const services = Array.from({ length: 16 }, (_, i) => servicePlan(i, i % 2 ? 'arp' : 'ndp', 'Local'))
+
+/** node1 has its Node object again, and is the only one that answers for its addresses. */
+async function afterReturn(meanwhile?: (trial: Trial) => Promise<void>): Promise<Trial> {
+  const trial = await Trial.start(3, { services, flags: ['--quiet-takeover=60s'] })
+  const { owners, world } = trial
+  world.kube.remove(nodes, { name: 'node1' })
+  await trial.within(2000, () => trial.isAmong(trial.except('node1')) && trial.isAmong(trial.nodes))
+  await world.run(QUIET_MS)
+  await meanwhile?.(trial)
+  world.kube.put(nodes, nodeObject('node1', world.faults, true))
+  await trial.expectOwners(2000, owners)
+  return trial
+}
+
+/** The nodes to which the client sends for the addresses of node1. */
+const usedForNode1 = ({ used, owners }: Trial) => new Set(used.filter((_, i) => owners[i] === 'node1'))
+
+for (const [kind, withinMs] of [
+  ['reboot', 1000],
+  ['node-drained', 1000],
+  ['node-hangs', 5000],
+] as const)
+  test(`clients come back from a successor after ${kind}`, async () => {
+    const trial = await afterReturn()
+    await trial.world.run(1000)
+    assert.ok(usedForNode1(trial).has('node2'))
+    trial.fault(kind, ['node2'])
+    await trial.within(withinMs, () => !usedForNode1(trial).has('node2'))
+  })
+
+test('clients come back at once from a successor that was replaced for a while', async () => {
+  const trial = await afterReturn(async one => {
+    await one.during(2000, 'node-drained', ['node2'])
+    await one.world.run(QUIET_MS)
+  })
+  await trial.world.run(1000)
+  assert.deepEqual(usedForNode1(trial), new Set(['node1', 'node3']))
+})
+
+test('clients stay with the nodes that took over until --quiet-takeover has passed', async () => {
+  const trial = await afterReturn()
+  await trial.throughout(50_000, () => !trial.used.includes('node1'))
+  await trial.within(6000, () => trial.used.join() === trial.owners.join())
+})
+
+test('clients come back when the node loses the API server', async () => {
+  const trial = await afterReturn()
+  await trial.throughout(1000, () => !trial.used.includes('node1'))
+  trial.fault('api-unreachable', ['node1'])
+  await trial.within(45_000, () => trial.used.join() === trial.owners.join())
+})
