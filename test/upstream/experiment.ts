@@ -7,7 +7,7 @@ import { apply, client, kube } from '../framework/kubernetes/cluster.ts'
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
 import { OpenConnections } from '../framework/traffic/connections/index.ts'
-import { NewConnections } from '../framework/traffic/new-connections.ts'
+import { FIRST_FREE_PORT, NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
 import { install, namespaceOf } from './installations.ts'
@@ -38,6 +38,7 @@ export class Experiment {
   readonly #installations: readonly Installation[]
   readonly #router = new Router()
   #node: Machine = MACHINES.at(-1)!
+  #nextPort = FIRST_FREE_PORT
 
   constructor(services: readonly Service[]) {
     this.#services = services
@@ -64,7 +65,7 @@ export class Experiment {
     try {
       await awaitAnswers(fresh)
       const targets = this.#openTargets()
-      open = await OpenConnections.open(client, targets, targets.length)
+      open = await OpenConnections.open(client, targets, targets.length, this.#takePorts(targets.length))
       // Otherwise the event would come at a fixed time after a session's start, and so after its last keepalive.
       await sleep((Math.random() * HOLD_TIME_SECONDS * 1000) / 3)
       const podsBefore = await this.#pods()
@@ -94,7 +95,7 @@ export class Experiment {
   /** Connections that are opened during the fault show what the return breaks. Those to a dead Pod are left out. */
   async #measureReturn(repair: () => unknown, fresh: NewConnections): Promise<Phase> {
     const targets = this.#openTargets()
-    const open = await OpenConnections.start(client, targets, targets.length)
+    const open = await OpenConnections.start(client, targets, targets.length, this.#takePorts(targets.length))
     try {
       await open.count(OPENING_MS)
       const wasAlive = open.states.map(({ confirmedAt, error }) => confirmedAt > 0 && error === undefined)
@@ -142,6 +143,16 @@ export class Experiment {
       const addresses = this.#addressesOf(service)
       return Array.from({ length: OPEN_CONNECTIONS }, (_, i) => addresses[i % addresses.length]!)
     })
+  }
+
+  /**
+   * Returns the first of as many unused local ports. A node keeps the conntrack entry of a connection that has moved
+   * away. A later connection from the same port that moves to this node does not fit that entry, and stalls instead of
+   * being reset. If the kernel chose the ports, that would hit any installation by chance.
+   */
+  #takePorts(count: number): number {
+    this.#nextPort += count
+    return this.#nextPort - count
   }
 
   async #awaitOutcome(
@@ -210,9 +221,8 @@ export class Experiment {
 
 async function awaitAnswers(fresh: NewConnections): Promise<void> {
   await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event').catch(error => {
-    const failures = Map.groupBy(fresh.unanswered, ({ address }) => address)
-    const counts = [...failures].map(([address, { length }]) => `${length} connections to ${address} failed`)
-    throw new Error(`${error.message}: ${counts.join(', ')}`)
+    const addresses = new Set(fresh.unanswered.map(({ address }) => address))
+    throw new Error(`${error.message}: connections to ${[...addresses].join(', ')} failed`)
   })
 }
 

@@ -48,7 +48,9 @@ export function request(address: string, options: RequestOptions = {}): Promise<
  * The kernel would soon reuse the port of a failed connection, whose conntrack entry still leads to a dead Pod. The
  * count is prime, so that a port goes to another address in each round.
  */
-const PORTS = { first: 2000, count: 30_011 }
+const PORTS = { first: 2000, count: 24_001 }
+/** Neither this client nor the kernel chooses a local port from here to 32767. */
+export const FIRST_FREE_PORT = PORTS.first + PORTS.count
 let portsUsed = 0
 const nextPort = () => PORTS.first + (portsUsed++ % PORTS.count)
 

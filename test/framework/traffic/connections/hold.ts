@@ -15,9 +15,13 @@ const PING = '#'
 /** Sent while an echo is late. If `PING` was acknowledged, TCP has nothing to repeat, and would never get a reset. */
 const FILLER = '.'
 
-export function hold(address: string, intervalMs: number): { socket: Socket; state: ConnectionState } {
+export function hold(
+  address: string,
+  intervalMs: number,
+  localPort?: number,
+): { socket: Socket; state: ConnectionState } {
   const state: ConnectionState = { address, confirmedAt: 0, longestDelayMs: 0 }
-  const socket = connect({ host: address, port: 80, noDelay: true }, () => socket.write(UPGRADE))
+  const socket = connect({ host: address, port: 80, localPort, noDelay: true }, () => socket.write(UPGRADE))
   let sentAt: number | undefined
   const timer = setInterval(() => {
     if (socket.connecting) return

@@ -20,9 +20,12 @@ export class OpenConnections {
   states: readonly ConnectionState[] = []
   readonly #child: ChildProcess
 
-  /** Spreads `count` connections over the addresses, and waits until each has echoed. */
-  static async open(client: Host, addresses: readonly string[], count = 100): Promise<OpenConnections> {
-    const connections = await OpenConnections.start(client, addresses, count)
+  /**
+   * Spreads `count` connections over the addresses, and waits until each has echoed. They use local ports from
+   * `firstPort` on. Without it, the kernel chooses.
+   */
+  static async open(client: Host, addresses: readonly string[], count = 100, firstPort = 0): Promise<OpenConnections> {
+    const connections = await OpenConnections.start(client, addresses, count, firstPort)
     const { alive } = await connections.count(60_000)
     if (alive === count) return connections
     connections.close()
@@ -30,8 +33,14 @@ export class OpenConnections {
   }
 
   /** The same without waiting for echoes, for addresses at which some connections are going to fail. */
-  static async start(client: Host, addresses: readonly string[], count: number): Promise<OpenConnections> {
-    const connections = new OpenConnections(client.start([process.execPath, CLIENT, String(count), ...addresses]))
+  static async start(
+    client: Host,
+    addresses: readonly string[],
+    count: number,
+    firstPort = 0,
+  ): Promise<OpenConnections> {
+    const command = [process.execPath, CLIENT, String(count), String(firstPort), ...addresses]
+    const connections = new OpenConnections(client.start(command))
     await waitFor(() => connections.states.length === count, 'the client to start')
     return connections
   }
