@@ -1,17 +1,18 @@
 /** Builds `--no-fail-back`. Without the flag it removes the records, so that addresses return. */
 import { configurationStates, PROXY_REPLACEMENT_ANNOTATION, serviceL2Statuses, services } from '../../../api/index.ts'
 import { OwnerRecorder } from '../../../control/controller/owners/index.ts'
-import { stateOf } from '../../../control/shared/config/index.ts'
+import { missingNodeError, stateOf } from '../../../control/shared/config/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function noFailBack(context: ControllerContext): ControllerFeature {
   const { flags, writer, informers, further, leads, namespace, clock, log } = context
   const states = informers.of(configurationStates)
+  const stateOn = (node: string) => states.get(stateOf(namespace, node))
   const recorder = new OwnerRecorder({
     services: informers.of(services, { whole: true }),
     statuses: flags['no-fail-back'] ? further.of(serviceL2Statuses, { namespace }) : undefined,
-    proxyReplacementOn: node =>
-      states.get(stateOf(namespace, node))?.metadata.annotations?.[PROXY_REPLACEMENT_ANNOTATION],
+    proxyReplacementOn: node => stateOn(node)?.metadata.annotations?.[PROXY_REPLACEMENT_ANNOTATION],
+    runsWithoutNodeObject: node => stateOn(node)?.status?.errorSummary === missingNodeError(node),
     lbClass: flags['lb-class'],
     conditions: flags['service-conditions'],
     annotations: flags['service-annotations'],

@@ -6,7 +6,13 @@ import { recordOf } from '../../../core/service-records.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { OwnerRecorder, type OwnerRecorderOptions, STABLE_MS, STABLE_WITHOUT_RESETS_MS } from './index.ts'
+import {
+  OwnerRecorder,
+  type OwnerRecorderOptions,
+  STABLE_AFTER_DELETION_MS,
+  STABLE_MS,
+  STABLE_WITHOUT_RESETS_MS,
+} from './index.ts'
 
 const WEB = { namespace: 'default', name: 'web' }
 const LAST_IPS = { [LAST_IPS_ANNOTATION]: 'default/web=10.0.0.1' }
@@ -76,6 +82,15 @@ test('with Calico a Service without a record gets one as early as elsewhere', as
   edit({})
   announce('new')
   assert.equal(await recordAfter(STABLE_MS), 'new')
+})
+
+test('a move from a deleted Node is recorded only when Kubernetes has had time to remove its Pods', async () => {
+  const deleted = new Set<string>()
+  const { announce, recordAfter } = setUp({ runsWithoutNodeObject: node => deleted.has(node) })
+  announce('new')
+  deleted.add('old')
+  assert.equal(await recordAfter(STABLE_AFTER_DELETION_MS - 1), 'old')
+  assert.equal(await recordAfter(1), 'new')
 })
 
 test('an interim owner is recorded only after clients have moved to it', async () => {

@@ -25,6 +25,8 @@ export interface OwnerRecorderOptions extends RecordKeeperOptions {
   readonly statuses?: Informer<ServiceL2StatusResource> | undefined
   /** The CNI that replaces kube-proxy on the node, as its speaker reports it. */
   readonly proxyReplacementOn?: (node: string) => string | undefined
+  /** Whether the node's speaker reports that its Node object is gone. That of a dead node reports nothing. */
+  readonly runsWithoutNodeObject?: (node: string) => boolean
   readonly lbClass: string
   readonly leads: () => boolean
   readonly api: KubeApi
@@ -39,6 +41,13 @@ export const STABLE_MS = 2000
  */
 export const STABLE_WITHOUT_RESETS_MS = 300_000
 
+/**
+ * The Pods of a deleted Node stay for up to 80 s. A write to the Service meanwhile makes Kubernetes drop them from its
+ * EndpointSlices, and add them again if the Node returns. If kube-proxy 1.33 to 1.35 in nftables mode restarts just
+ * then, as it does together with kubelet in k3s, it keeps an empty chain for such a Pod, and connections to it fail.
+ */
+export const STABLE_AFTER_DELETION_MS = 90_000
+
 /** A replica that does not lead corrects a record that the leader has left wrong for this time. */
 const LEADER_FIRST_MS = 1000
 
@@ -48,8 +57,8 @@ export class OwnerRecorder implements Task {
   readonly #queue: WorkQueue
   readonly #records: RecordKeeper
   readonly #statuses = new Map<string, readonly ServiceL2StatusResource[]>()
-  /** For each Service whose record is outdated: the right one, and from when on it may be written. */
-  readonly #pending = new Map<string, { readonly owner: string | undefined; readonly dueMs: number }>()
+  /** For each Service whose record is outdated: the right one, and since when it has been right. */
+  readonly #pending = new Map<string, { readonly owner: string | undefined; readonly sinceMs: number }>()
   #subscriptions: ((() => void) | undefined)[] = []
 
   constructor(options: OwnerRecorderOptions) {
@@ -101,34 +110,36 @@ export class OwnerRecorder implements Task {
     const pending = this.#pending.get(key)
     if (!isOurs || this.#records.withRecord(service, 'layer2Owner', owner) === service) this.#pending.delete(key)
     else if (pending === undefined || pending.owner !== owner) {
-      const delayMs = this.#delayOf(service, owner)
-      this.#pending.set(key, { owner, dueMs: clock.monotonic() + delayMs })
-      this.#queue.addAfter(key, delayMs)
+      this.#pending.set(key, { owner, sinceMs: clock.monotonic() })
+      this.#queue.addAfter(key, STABLE_MS)
     }
   }
 
   #delayOf(service: ServiceResource, owner: string | undefined): number {
-    const isStalling =
-      hasMovedTo(service, owner) && hasQuirk(this.#options.proxyReplacementOn?.(owner), 'sendsNoResets')
-    return isStalling ? STABLE_WITHOUT_RESETS_MS : STABLE_MS
+    const { proxyReplacementOn, runsWithoutNodeObject } = this.#options
+    if (!hasMovedTo(service, owner)) return STABLE_MS
+    if (hasQuirk(proxyReplacementOn?.(owner), 'sendsNoResets')) return STABLE_WITHOUT_RESETS_MS
+    return runsWithoutNodeObject?.(recordedOwnerOf(service)!) ? STABLE_AFTER_DELETION_MS : STABLE_MS
   }
 
   #ownerOf(key: string, service: ServiceResource): string | undefined {
     // The API server keeps the conditions of a Service whose type changes.
     if (this.#options.statuses === undefined || service.spec?.type !== 'LoadBalancer') return undefined
-    return soleOwner(this.#statuses.get(key) ?? []) ?? recordOf(recordsOf(service), 'layer2Owner')
+    return soleOwner(this.#statuses.get(key) ?? []) ?? recordedOwnerOf(service)
   }
 
   async #write(key: string): Promise<'done' | 'retry'> {
     const { api, leads, clock, log } = this.#options
     const pending = this.#pending.get(key)
     if (pending === undefined) return 'done'
-    const { owner, dueMs } = pending
+    const { owner, sinceMs } = pending
+    const service = this.#options.services.get(refOf(key))!
+    // The delay is chosen only now, because a speaker's report may arrive after the new owner's status.
+    const dueMs = sinceMs + this.#delayOf(service, owner)
     if (clock.monotonic() < dueMs) {
       this.#queue.addAfter(key, dueMs - clock.monotonic())
       return 'done'
     }
-    const service = this.#options.services.get(refOf(key))!
     if (!leads()) {
       // The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that
       // write, the resource version lets only one succeed.
@@ -149,8 +160,12 @@ export class OwnerRecorder implements Task {
   }
 }
 
+function recordedOwnerOf(service: ServiceResource): string | undefined {
+  return recordOf(recordsOf(service), 'layer2Owner')
+}
+
 function hasMovedTo(service: ServiceResource, owner: string | undefined): owner is string {
-  const recorded = recordOf(recordsOf(service), 'layer2Owner')
+  const recorded = recordedOwnerOf(service)
   return owner !== undefined && recorded !== undefined && owner !== recorded
 }
 

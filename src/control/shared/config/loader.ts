@@ -13,7 +13,7 @@ import { KnownNodes } from './known-nodes.ts'
 import { type ClientMetrics, clientMetrics, type OutcomeTimes, outcomeTimes } from './metrics.ts'
 import { parseValidParts, type ValidParts } from './parts.ts'
 import { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
-import { StateReporter } from './state.ts'
+import { missingNodeError, StateReporter } from './state.ts'
 import { differences, type Generations, generationsOf, refusalOf } from './status.ts'
 
 export interface ConfigLoaderOptions {
@@ -227,7 +227,7 @@ export class ConfigLoader implements Task {
    * the next attempt.
    */
   #missing(node: string): 'done' {
-    const message = `failed to get node for ${node}`
+    const message = missingNodeError(node)
     this.#log.error({ message, error: `node "${node}" not found` })
     this.#refuseFor(message)
     this.#state.report({ kind: 'unreadable', message })

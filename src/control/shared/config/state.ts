@@ -52,6 +52,11 @@ export function nodeOfState({ metadata }: ConfigurationStateResource): string {
   return metadata.labels?.[NODE_LABEL] ?? metadata.name
 }
 
+/** The `errorSummary` of a speaker that runs on a node without a Node object. */
+export function missingNodeError(node: string): string {
+  return `failed to get node for ${node}`
+}
+
 type Status = NonNullable<ConfigurationStateResource['status']>
 
 /** Writes the last result to the object, and corrects changes by others. */
