@@ -41,6 +41,8 @@ const NODE = 'node3'
 const HAS_WORKERS = !SERVERS.includes(NODE)
 /** No request fails that begins this long after the fault. Of each, 2 s are Traefik's pause between two changes. */
 const BOUNDS_MS = { 'link-down': 5000, 'node-hangs': 7000 }
+/** The controller looks for missing CRDs at this interval. Nothing shows when it has found them. */
+const CRD_POLL_MS = 30_000
 /** The programs that are one service in k3s. Pods outlive its restart. */
 const K3S = /^(kubelet|kube-[a-z-]+|etcd|containerd) /
 
@@ -89,10 +91,11 @@ describe('behind Traefik', () => {
     // The controller runs already, and has to notice these CRDs.
     await kubectl('apply', '--server-side', '-f', GATEWAY_API_CRDS)
     await kubectl('wait', '--for=condition=Established', 'crds', '--all')
+    const crdsNoticed = sleep(CRD_POLL_MS)
     await apply(GATEWAY_CLASS + traefikYaml('traefik', { env, args: ['--providers.kubernetesGateway'] }))
     await configure(layer2Yaml('lan', '192.168.10.200/30'))
     retrying = await startTraefik('retrying', { env, ...RETRIES })
-    await areReady()
+    await Promise.all([areReady(), crdsNoticed])
   })
 
   test('examples/ingress serves its host', async () => {
