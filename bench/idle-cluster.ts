@@ -1,6 +1,6 @@
 // Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one's native manifest
 // as it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart
-// of the speakers, each time from half a minute after the last change. With --upstream, that program then replaces our
+// of the speakers, each time from 135 seconds after the last change. With --upstream, that program then replaces our
 // speakers, and the target is that each of ours has used less CPU time than any of these. Needs root, and the programs
 // that `npm run test:cluster` installs.
 // With --ingresses it measures fast endpoint removal instead, without and with the back ends of so many Ingresses.
@@ -37,7 +37,8 @@ const { values: given } = parseArgs({
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
 const UPSTREAM_IN_POD = '/upstream-speaker'
-const SETTLE_MS = 30_000
+/** A speaker repeats its gratuitous packets for two minutes after it has taken addresses from another one. */
+const SETTLE_MS = 135_000
 const MINUTE_MS = 60_000
 const SLOW_MS = 600_000
 const count = Number(given.services)
