@@ -76,7 +76,7 @@ const TABLE: readonly Row[] = [
   ['cluster/backends', 'release', 2.1, 'cluster --cluster backends'],
   ['cluster/workers', 'release', 4.1, 'cluster --cluster workers'],
   ['cluster/pair', 'release', 2.3, 'cluster --cluster pair'],
-  ['cluster/ingress', 'release', 6.8, 'cluster --cluster ingress'],
+  ['cluster/ingress', 'release', 4.3, 'cluster --cluster ingress'],
   ['cluster/ingress-servers', 'release', 4.2, 'cluster --cluster ingress-servers'],
   ['cluster/firewalls', 'release', 2.3, 'cluster --cluster firewalls'],
   ['cluster/dhcp', 'release', 3, 'cluster --cluster dhcp'],
