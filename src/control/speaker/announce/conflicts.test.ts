@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { services } from '../../../api/kubernetes/index.ts'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
@@ -41,6 +42,7 @@ beforeEach(() => {
   requests = 0
   repeated = []
   isBehind = false
+  const announceAgain = new Listeners()
   layer2 = new Layer2Protocol({
     node: 'node-a',
     responder: new FakeResponder(),
@@ -58,7 +60,14 @@ beforeEach(() => {
     log,
     membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), members: () => new Set(['node-b']) },
     watches: { isBehind: () => isBehind },
-    lifecycle: { send: () => void requests++, onAnnounceAgain: () => () => {} },
+    lifecycle: {
+      // The real one calls back at once when an earlier request is overdue.
+      send() {
+        requests++
+        announceAgain.notify()
+      },
+      onAnnounceAgain: listener => announceAgain.add(listener),
+    },
   })
   watch.start()
 })
@@ -196,6 +205,17 @@ test('a speaker that yields an address that both announced asks the other to rep
     layer2.deleteBalancer('default/web')
     assert.equal(requests, expected)
   }
+})
+
+test('a speaker that announces again while it yields a Service leaves out its addresses, and keeps no timer', () => {
+  announce('default/web', VIP, '2001:db8::1')
+  announce('default/dns', '192.168.1.241')
+  clock.advance(TAKEOVER_MS)
+  hear(VIP, 1, SPEAKER)
+  clock.advance(TAKEOVER_MS)
+  layer2.deleteBalancer('default/web')
+  clock.advance(REPEAT_MS)
+  assert.deepEqual([claims.reannounced, clock.armed], [[VIP, '192.168.1.241'], 0])
 })
 
 test('a claim on an interface on which the address is not announced is no conflict', () => {

@@ -145,10 +145,10 @@ export class ConflictWatch implements Task {
   }
 
   #follow(service: string): void {
-    const { layer2, clock } = this.#options
+    const { layer2, lifecycle, clock } = this.#options
     const before = this.#addresses.get(service) ?? []
     const after = layer2.addressesOf(service).map(formatAddress)
-    for (const ip of before) if (!after.includes(ip)) this.#release(ip, service)
+    const ended = before.filter(ip => !after.includes(ip)).flatMap(ip => this.#release(ip, service))
     for (const ip of after) {
       const holders = this.#holders.get(ip) ?? new Map<string, number>()
       this.#holders.set(ip, holders)
@@ -156,22 +156,27 @@ export class ConflictWatch implements Task {
     }
     if (after.length === 0) this.#addresses.delete(service)
     else this.#addresses.set(service, after)
+    // Clients may have heard this node last, and the other speaker does not learn that this one gives up. This comes
+    // last, because the lifecycle may call `#announceAll` at once.
+    if (ended.some(({ isContested }) => isContested)) lifecycle?.send('reannounce all speakers')
   }
 
-  #release(ip: string, service: string): void {
+  /** Returns the conflicts that end because no Service has the address any more. */
+  #release(ip: string, service: string): Conflict[] {
     const holders = this.#holders.get(ip)
     holders?.delete(service)
-    if (holders?.size !== 0) return
+    if (holders?.size !== 0) return []
     this.#holders.delete(ip)
     for (const mac of this.#claimants.get(ip) ?? []) this.#claims.remove({ ip, mac })
     this.#claimants.delete(ip)
-    for (const [key, { claim, timer, isContested }] of this.#conflicts) {
-      if (claim.ip !== ip) continue
-      // Clients may have heard this node last, and the other speaker does not learn that this one gives up.
-      if (isContested) this.#options.lifecycle?.send('reannounce all speakers')
-      timer.cancel()
+    const ended: Conflict[] = []
+    for (const [key, conflict] of this.#conflicts) {
+      if (conflict.claim.ip !== ip) continue
+      conflict.timer.cancel()
       this.#conflicts.delete(key)
+      ended.push(conflict)
     }
+    return ended
   }
 
   /** For how long this node has announced the address; undefined if it does not. */
