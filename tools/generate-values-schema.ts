@@ -185,6 +185,7 @@ const schema = {
     highAvailability: flag,
     addresses: orNone({ type: 'array', items: text }),
     configuration,
+    acceptLoss: text,
     loadBalancerClass: text,
     allowDowngrade: flag,
     rbac: record({ create: flag }),

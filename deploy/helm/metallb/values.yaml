@@ -21,6 +21,10 @@ configuration:
   bfdProfiles: {}
   communities: {}
 
+# A change of these objects is refused if a Service would lose its address or its last announcement. The code from that refusal
+# permits that one change. Not in upstream's chart.
+acceptLoss: ''
+
 # Handle only Services with this spec.loadBalancerClass. Empty: only Services without one.
 loadBalancerClass: ''
 
