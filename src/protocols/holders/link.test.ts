@@ -61,19 +61,22 @@ test('holders send a claim each second and get a probe each minute; other nodes 
   assert.deepEqual(sent, { claim: 60 + 2, echo: 2 })
 })
 
-test('whenever a holder is cut off, it stays for 2.5 s, is gone after 4 s, and is back within 1.25 s', () => {
+test('whenever a holder is cut off, it stays for 10 s, is gone after 11.5 s, and is back within 1.25 s', () => {
   for (let phaseMs = 0; phaseMs < 62_000; phaseMs += TICK_MS)
-    for (const cutMs of [2500, 3000, 3500, 4000]) {
+    for (const cutMs of [2500, 3500, 10_000, 10_500, 11_500]) {
       const { nodes, faults, run, pathFrom } = network(2)
       nodes[0]!.hold([WEB])
       run(1000 + phaseMs)
       faults.set(0, 'cut')
       run(cutMs)
-      if (cutMs === 2500) assert.deepEqual(pathFrom(1), [0])
-      if (cutMs === 4000) assert.deepEqual(pathFrom(1), [])
+      if (cutMs <= 10_000) assert.deepEqual(pathFrom(1), [0])
+      if (cutMs === 11_500) assert.deepEqual(pathFrom(1), [])
       assert.deepEqual(nodes[1]!.peers('filtered'), [])
       faults.clear()
-      run(1250)
+      for (let ms = 0; ms < 1250; ms += TICK_MS) {
+        run(TICK_MS)
+        if (cutMs <= 10_000) assert.deepEqual(pathFrom(1), [0])
+      }
       assert.deepEqual(pathFrom(1), [0])
     }
 })
@@ -85,7 +88,7 @@ test('a holder that the previous process knew stays while its kernel answers', (
   run(300_000)
   assert.deepEqual(pathFrom(1), [0])
   faults.set(0, 'cut')
-  run(4000)
+  run(11_500)
   assert.deepEqual(pathFrom(1), [])
 })
 

@@ -8,7 +8,13 @@ export const TICK_MS = 250
 
 /** Claims come each second. */
 const SILENT_TICKS = 5
-/** With `SILENT_TICKS` this is 4 s, so that a node that was cut off for 2 s keeps its connections. */
+/**
+ * A silent holder keeps its connections for 10 s, counted from a second after its last claim. Upstream gives up a node
+ * after 5 to 7 s, and with 100 nodes after about 10 s. A shorter wait would hardly help the clients of a dead node,
+ * because TCP repeats a segment after about 6 s, and then after 13 s.
+ */
+const MAX_SILENT_TICKS = 44
+/** So many probes fail, while claims arrive, before the cause is taken to be a filter. */
 const MAX_UNANSWERED = 11
 /** Finds a filter that was added or removed. */
 const RECHECK_TICKS = 240
@@ -24,6 +30,7 @@ export class Peer {
   #round = 0
   #hasClaimed = false
   #hasEchoed = false
+  #isFiltered = false
   #silentTicks = 0
   #ticksSinceClaim = 0
   #ticksSinceProbe = RECHECK_TICKS
@@ -39,13 +46,19 @@ export class Peer {
 
   /** `filtered`: its claims arrive, but no echo. `dead`: neither does. */
   get state(): 'new' | 'reachable' | 'filtered' | 'dead' {
-    if (this.#unanswered > MAX_UNANSWERED) return this.#silentTicks > MAX_UNANSWERED ? 'dead' : 'filtered'
+    if (this.#silentTicks > MAX_SILENT_TICKS) return 'dead'
+    if (this.#isFiltered) return 'filtered'
     return this.#hasEchoed ? 'reachable' : 'new'
   }
 
   /** Its process is stopped or replaced, or the whole node has failed. */
   get areClaimsOverdue(): boolean {
     return this.#ticksSinceClaim > SILENT_TICKS
+  }
+
+  /** Its process has been silent for longer than a pause of its node may last. */
+  get haveClaimsEnded(): boolean {
+    return this.#ticksSinceClaim > MAX_SILENT_TICKS
   }
 
   get isGone(): boolean {
@@ -58,6 +71,10 @@ export class Peer {
     if (this.#claims.size > before) this.version++
     // Probes that were lost together with the claims say nothing about a filter.
     if (this.#silentTicks > SILENT_TICKS && this.state === 'reachable') this.#unanswered = Math.min(this.#unanswered, 1)
+    if (this.#unanswered > MAX_UNANSWERED && !this.#isFiltered) {
+      this.#isFiltered = true
+      this.version++
+    }
     this.#hasClaimed = true
     this.#ticksSinceClaim = 0
     this.#silentTicks = 0
@@ -67,6 +84,7 @@ export class Peer {
   echoed(): void {
     if (this.state !== 'reachable') this.version++
     this.#hasEchoed = true
+    this.#isFiltered = false
     this.#unanswered = 0
     this.#silentTicks = 0
   }
@@ -74,13 +92,13 @@ export class Peer {
   /** Returns whether to send a probe now. */
   tick(): boolean {
     if (this.#hasClaimed) this.#endRound()
-    this.#silentTicks++
+    if (this.#silentTicks++ === MAX_SILENT_TICKS) this.version++
     this.#ticksSinceClaim++
     this.#ticksSinceProbe++
     const isInDoubt = this.state !== 'filtered' && (this.#unanswered > 0 || this.#silentTicks >= SILENT_TICKS)
     if (!isInDoubt && this.#ticksSinceProbe < RECHECK_TICKS) return false
     this.#ticksSinceProbe = 0
-    if (this.#unanswered++ === MAX_UNANSWERED) this.version++
+    this.#unanswered++
     return true
   }
 

@@ -4,15 +4,22 @@
  */
 import { formatAddress } from '../../../core/ip/index.ts'
 import type { Logger } from '../../../ports/index.ts'
-import { type Host, NodeVerdicts, type ProbeOptions } from '../../shared/node-verdict/index.ts'
+import { type Host, type NodeVerdict, NodeVerdicts, type ProbeOptions } from '../../shared/node-verdict/index.ts'
 import type { Link } from './links.ts'
+
+interface SilentHolder {
+  readonly host: Host
+  readonly link: Link
+  readonly haveClaimsEnded: boolean
+}
 
 export class SilentHolders {
   readonly #verdicts: NodeVerdicts
   readonly #log: Logger
   /** By address and interface. */
-  #silent = new Map<string, { readonly host: Host; readonly link: Link }>()
+  #silent = new Map<string, SilentHolder>()
   readonly #watches = new Map<string, () => void>()
+  readonly #lastVerdicts = new Map<string, NodeVerdict>()
   #holders = 0
 
   constructor(options: ProbeOptions & { readonly log: Logger }) {
@@ -32,32 +39,36 @@ export class SilentHolders {
     this.#silent = new Map()
     this.#holders = 0
     for (const link of links)
-      for (const { address, areClaimsOverdue } of link.holders.peers('reachable')) {
+      for (const { address, areClaimsOverdue, haveClaimsEnded } of link.holders.peers('reachable')) {
         this.#holders++
         if (!areClaimsOverdue) continue
         const host = address.family === 'ipv6' ? { address, scope: link.device.name } : { address }
-        this.#silent.set(`${formatAddress(address)} on ${link.device.name}`, { host, link })
+        this.#silent.set(`${formatAddress(address)} on ${link.device.name}`, { host, link, haveClaimsEnded })
       }
     for (const holder of this.#watches.keys()) if (!this.#silent.has(holder)) this.#forget(holder)
     for (const holder of this.#silent.keys()) if (!this.#watches.has(holder)) this.#watch(holder)
+    for (const [holder, verdict] of this.#lastVerdicts) this.#removeIfFailed(holder, verdict)
   }
 
   #watch(holder: string): void {
-    const end = this.#verdicts.watch(holder, ({ code, message }) => {
-      // An unreachable node is not removed here. The probes of its kernel do that later, which gives it time to return
-      // with its connections.
-      if (code === 'serving' || code === 'unreachable') return
-      const { host, link } = this.#silent.get(holder)!
-      link.holders.remove(host.address)
-      const msg = `the connections of ${holder} are no longer kept: ${message}`
-      this.#log.info({ op: 'keepConnections', reason: code, msg })
-    })
+    const end = this.#verdicts.watch(holder, verdict => this.#lastVerdicts.set(holder, verdict))
     this.#watches.set(holder, end)
+  }
+
+  /** A reset cannot be undone, so a node that may only be pausing has time to return with its connections. */
+  #removeIfFailed(holder: string, { code, message }: NodeVerdict): void {
+    const { host, link, haveClaimsEnded } = this.#silent.get(holder)!
+    // The probes of its kernel remove an unreachable node, counting from its last answer.
+    if (code === 'serving' || code === 'unreachable' || !haveClaimsEnded) return
+    link.holders.remove(host.address)
+    const msg = `the connections of ${holder} are no longer kept: ${message}`
+    this.#log.info({ op: 'keepConnections', reason: code, msg })
   }
 
   #forget(holder: string): void {
     this.#watches.get(holder)?.()
     this.#watches.delete(holder)
+    this.#lastVerdicts.delete(holder)
     this.#verdicts.forget(holder)
   }
 }
