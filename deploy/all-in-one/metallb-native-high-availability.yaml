@@ -2032,6 +2032,20 @@ rules:
   - pods/status
   verbs:
   - patch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - statefulsets
+  verbs:
+  - get
+- apiGroups:
+  - metallb.io
+  resources:
+  - servicebgpstatuses
+  verbs:
+  - list
+  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -2433,6 +2447,7 @@ spec:
         - --fast-endpoint-removal=true
         - --remove-backend-endpoints=true
         - --no-fail-back=true
+        - --endpoint-removal-delay=4s
         env:
         - name: METALLB_POD_NAME
           valueFrom:

@@ -2267,6 +2267,12 @@ spec:
                       type: string
                   type: object
                 type: array
+              endpointRemovalDelay:
+                description: 'fastEndpointRemoval marks no Pod of a node that is back
+                  within this time. Empty: 4s with high availability, and otherwise
+                  0s.'
+                pattern: ^([0-9]{1,6}(ms|s))?$
+                type: string
               fastEndpointRemoval:
                 description: Mark the Pods behind load balancers as not ready as soon
                   as their node is dead.
@@ -3258,6 +3264,20 @@ rules:
   - pods/status
   verbs:
   - patch
+- apiGroups:
+  - apps
+  resources:
+  - daemonsets
+  - statefulsets
+  verbs:
+  - get
+- apiGroups:
+  - metallb.io
+  resources:
+  - servicebgpstatuses
+  verbs:
+  - list
+  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

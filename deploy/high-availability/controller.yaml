@@ -2,3 +2,6 @@
 - op: add
   path: /spec/template/spec/containers/0/args/-
   value: --no-fail-back=true
+- op: add
+  path: /spec/template/spec/containers/0/args/-
+  value: --endpoint-removal-delay=4s

@@ -352,10 +352,17 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'dead-nodes.md#what-happens',
   },
   {
+    name: 'endpoint-removal-delay-ms',
+    on: 'ConfigurationState',
+    value: 'a number',
+    help: 'The controller asks the speakers not to report a node that is back within this time.',
+    guide: 'dead-nodes.md#short-pauses',
+  },
+  {
     name: 'unreachable-nodes',
     on: 'ConfigurationState',
     value: 'JSON',
-    help: "A speaker's report of such nodes.",
+    help: "A speaker's report of unreachable nodes.",
     guide: 'dead-nodes.md#what-happens',
   },
   {

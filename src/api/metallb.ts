@@ -25,6 +25,7 @@ export interface MetalLBSpec {
   imagePullSecrets?: { name: string }[]
   highAvailability?: boolean
   fastEndpointRemoval?: boolean
+  endpointRemovalDelay?: string
   removeBackendEndpoints?: boolean
   avoidDeadNodes?: boolean
   ping?: boolean
@@ -119,6 +120,11 @@ const spec = record(
         'except those that are set to false.',
     ),
     fastEndpointRemoval: flag('Mark the Pods behind load balancers as not ready as soon as their node is dead.'),
+    endpointRemovalDelay: text(
+      'fastEndpointRemoval marks no Pod of a node that is back within this time. ' +
+        'Empty: 4s with high availability, and otherwise 0s.',
+      { pattern: '^([0-9]{1,6}(ms|s))?$' },
+    ),
     removeBackendEndpoints: flag('Extend fastEndpointRemoval to the back ends of Ingresses and Gateway API routes.'),
     noFailBack: flag('A node keeps its layer 2 addresses when an equally good node returns or joins.'),
     keepConnections: flag('Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.'),

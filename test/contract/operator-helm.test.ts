@@ -128,3 +128,25 @@ for (const [spec, values, count] of EXCEPTIONS)
     assert.equal(ofOperator.length, count)
     assert.deepEqual(flags(podLines(await render({ ...NATIVE, highAvailability: true, ...values }))), ofOperator)
   })
+
+const ON = { enabled: true }
+const DELAYS: Record<string, [spec: MetalLBSpec, values: Values, delays: string[]]> = {
+  'high availability': [{ highAvailability: true }, { highAvailability: true }, ['4s']],
+  'its options one by one': [
+    { keepConnections: true, avoidDeadNodes: true, fastEndpointRemoval: true },
+    { keepConnections: ON, avoidDeadNodes: ON, fastEndpointRemoval: ON },
+    ['4s'],
+  ],
+  "the user's setting": [
+    { highAvailability: true, endpointRemovalDelay: '0s' },
+    { highAvailability: true, controller: { flags: { 'endpoint-removal-delay': '0s' } } },
+    ['0s'],
+  ],
+  'fast endpoint removal alone': [{ fastEndpointRemoval: true }, { fastEndpointRemoval: ON }, []],
+}
+for (const [name, [spec, values, expected]] of Object.entries(DELAYS))
+  test(`the delay of endpoint removal with ${name}`, { skip: helmMissing() }, async () => {
+    const delays = (lines: Set<string>) => [...lines].flatMap(line => /removal-delay=(.*)/.exec(line)?.[1] ?? [])
+    assert.deepEqual(delays(operatorLines({ spec })), expected)
+    assert.deepEqual(delays(podLines(await render({ ...NATIVE, ...values }))), expected)
+  })

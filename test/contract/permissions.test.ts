@@ -37,6 +37,7 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
 /** The files whose requests the controller makes only with `--fast-endpoint-removal`. */
 const REMOVAL = [
   'src/apps/controller/features/dead-nodes.ts',
+  'src/control/shared/dead-nodes/deletion.ts',
   'src/control/shared/dead-nodes/not-ready.ts',
   'src/control/shared/dead-nodes/slice-writer.ts',
 ]
@@ -203,7 +204,7 @@ test('the Roles grant nothing that the code does not use, except with a reason',
 })
 
 test('the additions for fast endpoint removal permit its requests in all namespaces, and nothing else does', () => {
-  const requests = requestsIn(REMOVAL).map(request => ({ ...request, inNamespace: false }))
+  const requests = requestsIn(REMOVAL).map(request => ({ ...request, inNamespace: /statuses$/.test(textOf(request)) }))
   const store = storeOf(OURS)
   const refused = (daemon: Daemon) => requests.filter(request => !isGranted(store, daemon, request)).map(textOf)
   const add = (component: string) => {
@@ -211,9 +212,12 @@ test('the additions for fast endpoint removal permit its requests in all namespa
       put(store, parse(readFileSync(`deploy/${component}/${file}`, 'utf8')))
   }
   const reading = (...kinds: string[]) => kinds.flatMap(kind => [`list ${kind}`, `watch ${kind}`])
-  const forPods = ['get pods', 'patch pods/status']
+  const forPods = ['get pods', 'patch pods/status', 'get daemonsets', 'get statefulsets']
   const forBackends = [...reading('ingresses', 'httproutes', 'grpcroutes', 'referencegrants'), 'patch endpointslices']
-  assert.deepEqual(new Set(refused('controller')), new Set([...reading('endpointslices'), ...forPods, ...forBackends]))
+  assert.deepEqual(
+    new Set(refused('controller')),
+    new Set([...reading('endpointslices', 'servicebgpstatuses'), ...forPods, ...forBackends]),
+  )
   add('fast-endpoint-removal')
   assert.deepEqual(refused('controller'), forBackends)
   add('remove-backend-endpoints')

@@ -86,6 +86,7 @@ export const HIGH_AVAILABILITY = {
   noFailBack: true,
   fastEndpointRemoval: true,
   removeBackendEndpoints: true,
+  removalDelayMs: 4000,
 }
 
 /** A cluster without options, whose Services use ARP and the policy Cluster. */

@@ -12,7 +12,7 @@ const BACKENDS = [...REMOVAL, 'fastEndpointRemoval.backends=true']
 const KEEP = ['keepConnections.enabled=true']
 const AVOID = ['avoidDeadNodes.enabled=true']
 const PING = ['ping.enabled=true']
-const NO_FAIL_BACK = ['controller.flags.no-fail-back=true']
+const HIGH_AVAILABILITY = ['highAvailability=true']
 const PRIORITY = ['speaker.prioritize=true']
 const SERVICE_MONITORS = ['prometheus.serviceMonitor.enabled=true']
 const POD_MONITORS = ['prometheus.podMonitor.enabled=true', 'prometheus.rbacPrometheus=false']
@@ -56,7 +56,9 @@ export function filesOfChart(): Record<string, readonly object[]> {
     ],
     'remove-backend-endpoints/role/role.yaml': ofKind(backends, /Role$/),
     'remove-backend-endpoints/binding.yaml': ofKind(backends, /Binding$/),
-    'high-availability/controller.yaml': [addedArguments(controller, render('controller', NO_FAIL_BACK))],
+    'high-availability/controller.yaml': [
+      addedArguments(render('controller', BACKENDS), render('controller', HIGH_AVAILABILITY)),
+    ],
     'speaker-priority/class/class.yaml': render('priority-class', PRIORITY),
     'speaker-priority/speaker.yaml': patches(speaker, render('speaker', PRIORITY)),
     'networkpolicies/controller.yaml': named(policies, 'controller'),

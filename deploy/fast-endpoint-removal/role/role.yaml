@@ -25,3 +25,17 @@ rules:
       - pods/status
     verbs:
       - patch
+  - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+      - statefulsets
+    verbs:
+      - get
+  - apiGroups:
+      - metallb.io
+    resources:
+      - servicebgpstatuses
+    verbs:
+      - list
+      - watch

@@ -324,7 +324,8 @@ ping:
   enabled: false
 
 # The controller marks the Pods behind load balancers as not ready as soon as the speakers find their node dead. It gets permission
-# to read all Pods and to patch their status. Not in upstream's chart.
+# to read all Pods and to patch their status. With highAvailability it first waits 4 s for the node to return, which
+# controller.flags.endpoint-removal-delay changes. Not in upstream's chart.
 fastEndpointRemoval:
   enabled: # true or false. Empty: as highAvailability
   # If enabled, it also covers the back ends of Ingresses, HTTPRoutes and GRPCRoutes, and updates EndpointSlices directly.

@@ -111,6 +111,11 @@ spec:
                 fastEndpointRemoval:
                   type: boolean
                   description: Mark the Pods behind load balancers as not ready as soon as their node is dead.
+                endpointRemovalDelay:
+                  type: string
+                  description: "fastEndpointRemoval marks no Pod of a node that is back within this time. Empty: 4s with high
+                    availability, and otherwise 0s."
+                  pattern: ^([0-9]{1,6}(ms|s))?$
                 removeBackendEndpoints:
                   type: boolean
                   description: Extend fastEndpointRemoval to the back ends of Ingresses and Gateway API routes.

@@ -60,7 +60,16 @@ export const deployments: ResourceType<DeploymentResource> = {
   namespaced: true,
 }
 
-export const statefulSets: ResourceType<DeploymentResource> = {
+interface UpdateStrategy {
+  type?: string
+}
+
+export interface StatefulSetResource extends DeploymentResource {
+  spec: DeploymentResource['spec'] & { updateStrategy?: UpdateStrategy }
+  status?: DeploymentResource['status'] & { updateRevision?: string }
+}
+
+export const statefulSets: ResourceType<StatefulSetResource> = {
   group: 'apps',
   version: 'v1',
   kind: 'StatefulSet',
@@ -69,10 +78,11 @@ export const statefulSets: ResourceType<DeploymentResource> = {
 }
 
 export interface DaemonSetResource extends KubeObject {
-  spec: { selector?: LabelSelector; minReadySeconds?: number; template: PodTemplate }
+  spec: { selector?: LabelSelector; minReadySeconds?: number; updateStrategy?: UpdateStrategy; template: PodTemplate }
   status?: {
     observedGeneration?: number
     desiredNumberScheduled?: number
+    currentNumberScheduled?: number
     updatedNumberScheduled?: number
     numberAvailable?: number
   }

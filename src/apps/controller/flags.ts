@@ -39,6 +39,11 @@ export const controllerFlags = {
       'mark the Pods behind our Services as not ready when most speakers find their node dead; ' +
       'needs further permissions',
   },
+  'endpoint-removal-delay': {
+    type: 'string',
+    default: '0s',
+    help: '--fast-endpoint-removal marks no Pod of a node that is back within this time; high availability sets 4s',
+  },
   'remove-backend-endpoints': {
     type: 'bool',
     default: false,
@@ -89,7 +94,7 @@ export type ControllerFlags = FlagValues<typeof controllerFlags>
 /** Returns milliseconds. @throws Fatal unless the value is a duration of 0 or more */
 export function readDuration(
   flags: ControllerFlags,
-  name: 'no-pools-grace' | 'pool-return-grace' | 'webhook-shutdown-delay',
+  name: 'no-pools-grace' | 'pool-return-grace' | 'webhook-shutdown-delay' | 'endpoint-removal-delay',
 ): number {
   const provided = flags[name]
   const nanoseconds = parseDuration(provided)

@@ -1,8 +1,8 @@
 /** `metallb controller`: assigns addresses to Services of type LoadBalancer. */
 import { LeaderElection } from '../../adapters/kube/index.ts'
-import { CERTIFICATE_ANNOTATION, configMaps, configurationStates, nodes, services } from '../../api/index.ts'
+import { CERTIFICATE_ANNOTATION, configMaps, configurationStates, services } from '../../api/index.ts'
 import { ServiceController } from '../../control/controller/services/index.ts'
-import { ClusterUse, onlyAddresses } from '../../control/shared/cluster-use/index.ts'
+import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/shared/config/index.ts'
 import type { Task } from '../../ports/index.ts'
 import type { Composition, Daemon, Platform } from '../daemon.ts'
@@ -11,7 +11,7 @@ import { tasksAt } from '../feature.ts'
 import { type ControllerFeature, FEATURES } from './features/index.ts'
 import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
 import { composeMemberlistSecret } from './memberlist-secret.ts'
-import { type ControllerParts, composeParts, poolSources } from './parts.ts'
+import { type ControllerParts, composeParts, nodeCache, poolSources } from './parts.ts'
 import { webhookTasks } from './webhooks.ts'
 
 const WEBHOOK_MODES = ['enabled', 'disabled', 'onlywebhook']
@@ -28,6 +28,7 @@ export const controller: Daemon<typeof controllerFlags> = {
       throw new Fatal({ op: 'startup', msg: '--remove-backend-endpoints needs --fast-endpoint-removal' })
     graceTimes(flags)
     readDuration(flags, 'webhook-shutdown-delay')
+    readDuration(flags, 'endpoint-removal-delay')
   },
   compose,
 }
@@ -77,11 +78,10 @@ function allocationTasks(parts: ControllerParts, clusterUse: ClusterUse): Task[]
   ]
 }
 
-function composeClusterUse({ informers, further, flags, kube, clock, log }: ControllerParts): ClusterUse {
-  // Upstream's ClusterRole allows the controller to list Nodes, but not to watch them.
-  const nodeCache = further.of(nodes, { project: onlyAddresses, timing: { pollMs: 300_000 } })
+function composeClusterUse(parts: ControllerParts): ClusterUse {
+  const { informers, flags, kube, clock, log } = parts
   return new ClusterUse({
-    nodes: nodeCache,
+    nodes: nodeCache(parts),
     services: informers.of(services, { whole: true }),
     lbClass: flags['lb-class'],
     api: kube,

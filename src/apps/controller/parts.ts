@@ -1,7 +1,16 @@
 /** The parts that the controller has in every mode. */
 import { Informers } from '../../adapters/kube/index.ts'
-import { BGP_MODES, communities, ipAddressPools, namespaces, type ParseOptions } from '../../api/index.ts'
-import type { KubeApi } from '../../ports/index.ts'
+import {
+  BGP_MODES,
+  communities,
+  ipAddressPools,
+  type NodeResource,
+  namespaces,
+  nodes,
+  type ParseOptions,
+} from '../../api/index.ts'
+import { onlyAddresses } from '../../control/shared/cluster-use/index.ts'
+import type { Informer, KubeApi } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { StateAnnotations } from '../feature.ts'
 import type { ControllerFlags } from './flags.ts'
@@ -47,5 +56,20 @@ export function poolSources({ informers, namespace }: ControllerParts) {
     pools: informers.of(ipAddressPools, { namespace }),
     communities: informers.of(communities, { namespace }),
     namespaces: informers.of(namespaces),
+  }
+}
+
+export function nodeCache({ further }: ControllerParts): Informer<NodeResource> {
+  // Upstream's ClusterRole allows the controller to list Nodes, but not to watch them.
+  return further.of(nodes, { project: onlyAddressesAndState, timing: { pollMs: 300_000 } })
+}
+
+function onlyAddressesAndState(node: NodeResource): NodeResource {
+  const { metadata, spec, status } = onlyAddresses(node)
+  const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')
+  return {
+    metadata,
+    spec: { ...spec, unschedulable: node.spec?.unschedulable },
+    status: { ...status, conditions: ready && [{ type: ready.type, status: ready.status }] },
   }
 }

@@ -2,7 +2,7 @@
 import type { BgpBackend, MetalLBSpec, PodTemplate } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { removalBindings } from './fast-endpoint-removal.ts'
-import { withHighAvailability } from './high-availability.ts'
+import { removalDelayOf, withHighAvailability } from './high-availability.ts'
 import { APPLIED, appliedType } from './kinds.ts'
 import {
   type Container,
@@ -93,7 +93,8 @@ function controllerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSe
       'remove-backend-endpoints',
       spec.removeBackendEndpoints ? 'true' : undefined,
     )
-    return withFlag(withBackends, 'no-fail-back', spec.noFailBack ? 'true' : undefined)
+    const withDelay = withFlag(withBackends, 'endpoint-removal-delay', removalDelayOf(spec))
+    return withFlag(withDelay, 'no-fail-back', spec.noFailBack ? 'true' : undefined)
   })
   return withSettings(flagged, 'controller', spec.controllerConfig)
 }

@@ -18,6 +18,8 @@ export interface Options {
   readonly hasHealthPort: boolean
   readonly noFailBack?: boolean
   readonly fastEndpointRemoval?: boolean
+  /** `--endpoint-removal-delay`. Only the simulation sets it. */
+  readonly removalDelayMs?: number
   /** Only with real processes. */
   readonly keepConnections?: boolean
   /** The remaining options are drawn only by the simulation. */

@@ -38,7 +38,7 @@ const MIN_NODES_FOR_REMOVAL = 3
 
 export function endpointsRemoved(run: Run, { service, address }: Subject): Judge {
   const { moments, options } = run
-  const { fastEndpointRemoval, nodes, closedPorts = [] } = options
+  const { fastEndpointRemoval, removalDelayMs = 0, nodes, closedPorts = [] } = options
   const canProbe = hasHeartbeats(run) && closedPorts.length === 0
   if (!fastEndpointRemoval || !canProbe || nodes.length < MIN_NODES_FOR_REMOVAL) return () => undefined
   const isOnlyLoss = byNode(run, dead => {
@@ -46,8 +46,12 @@ export function endpointsRemoved(run: Run, { service, address }: Subject): Judge
     return throughout(moments, [boundMs('served'), 0], othersWork)
   })
   const isDead = byNode(run, node => {
-    const hasCrashed = throughout(moments, [detectionMs(run), 0], ({ faults }) => !faults.hasLink(node))
-    const hangMs = boundMs('hung') + detectionMs(run)
+    const hasCrashed = throughout(
+      moments,
+      [removalDelayMs + detectionMs(run), 0],
+      ({ faults }) => !faults.hasLink(node),
+    )
+    const hangMs = Math.max(removalDelayMs, boundMs('hung')) + detectionMs(run)
     // A node whose ports are closed may only be restarting k3s.
     const hangs = ({ faults }: Moment) =>
       faults.hit(node, 'node-hangs') && !faults.hit(node, 'kubelet-stopped', ...ENDS_PROGRAMS)

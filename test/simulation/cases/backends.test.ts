@@ -7,18 +7,35 @@ import { Trial } from './trial.ts'
 
 const RETURN_MS = STATUS_SYNC_MS + 1000
 
-const start = (removeBackendEndpoints = true) => Trial.start(3, { ...HIGH_AVAILABILITY, removeBackendEndpoints })
+/** Without a delay, short faults lead to verdicts too. */
+const start = (removeBackendEndpoints = true, removalDelayMs = 0) =>
+  Trial.start(3, { ...HIGH_AVAILABILITY, removeBackendEndpoints, removalDelayMs })
 
-for (const [kind, limitMs] of [
-  ['reboot', 3000],
-  ['node-hangs', 7000],
+for (const [kind, delayMs, limitMs] of [
+  ['reboot', 0, 3000],
+  ['reboot', 4000, 5000],
+  ['node-hangs', 4000, 5000],
+  ['node-shutdown', 4000, 3000],
 ] as const)
-  test(`requests stop failing although the controller manager was on the node: ${kind}`, async () => {
-    const trial = await start()
+  test(`requests stop failing although the controller manager was on the node: ${kind}, delay ${delayMs}`, async () => {
+    const trial = await start(true, delayMs)
     const { backend } = trial.controlPlane
     trial.fault(kind, ['node1'])
     assert.equal(backend.failingShare, 0.5)
     await trial.within(limitMs, () => backend.failingShare === 0)
+  })
+
+for (const kinds of [['link-down'], ['node-hangs'], ['node-hangs', 'link-down']] as const)
+  test(`with high availability, no Pod is marked when each node is away for 4 s: ${kinds}`, async () => {
+    const trial = await Trial.start(3, HIGH_AVAILABILITY)
+    for (const node of trial.nodes) {
+      const repairs = kinds.map(kind => trial.fault(kind, [node]))
+      await trial.world.run(4000)
+      for (const repair of repairs) repair()
+      await trial.world.run(3030)
+    }
+    const markings = trial.world.kube.calls.filter(call => call.startsWith('patch/status pods'))
+    assert.deepEqual(markings, [])
   })
 
 type Event = (trial: Trial) => Promise<unknown>

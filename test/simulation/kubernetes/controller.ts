@@ -1,10 +1,13 @@
 /** The parts of MetalLB's controller that speakers depend on: the records of owners, and fast endpoint removal. */
 import {
   configurationStates,
+  ENDPOINT_REMOVAL_DELAY_ANNOTATION,
   endpointSlices,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   ingresses,
+  nodes,
   referenceGrants,
+  serviceBGPStatuses,
   serviceL2Statuses,
   services,
 } from '../../../src/api/index.ts'
@@ -44,13 +47,19 @@ export function startController(world: World): () => void {
     })
   }
   if (fastEndpointRemoval) {
-    const annotations = { [FAST_ENDPOINT_REMOVAL_ANNOTATION]: 'true' }
+    const annotations = {
+      [FAST_ENDPOINT_REMOVAL_ANNOTATION]: 'true',
+      [ENDPOINT_REMOVAL_DELAY_ANNOTATION]: String(world.setup.removalDelayMs ?? 0),
+    }
     world.kube.put(configurationStates, { metadata: { ...stateOf(NAMESPACE), annotations } })
     new EndpointRemover({
       ...common,
       kube: api.kube,
       states: api.of(configurationStates),
       slices: api.of(endpointSlices),
+      nodes: api.of(nodes),
+      layer2Statuses: api.of(serviceL2Statuses),
+      bgpStatuses: api.of(serviceBGPStatuses),
       backends: removeBackendEndpoints
         ? { routes: [api.of(ingresses, { project: onlyIngressBackends })], grants: api.of(referenceGrants) }
         : undefined,

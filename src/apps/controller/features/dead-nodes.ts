@@ -1,12 +1,15 @@
 /** Builds the controller's part of `--fast-endpoint-removal` and `--remove-backend-endpoints`. */
 import {
   configurationStates,
+  ENDPOINT_REMOVAL_DELAY_ANNOTATION,
   endpointSlices,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   grpcRoutes,
   httpRoutes,
   ingresses,
   referenceGrants,
+  serviceBGPStatuses,
+  serviceL2Statuses,
   services,
 } from '../../../api/index.ts'
 import {
@@ -15,7 +18,10 @@ import {
   onlyEndpoints,
   onlyIngressBackends,
   onlyRouteBackends,
+  onlyStatus,
 } from '../../../control/shared/dead-nodes/index.ts'
+import { readDuration } from '../flags.ts'
+import { nodeCache } from '../parts.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 /** Only these slices follow the readiness of Pods. */
@@ -31,12 +37,17 @@ export function deadNodes(context: ControllerContext): ControllerFeature {
   const { flags, kube, informers, further, annotations, namespace, recorder, metrics, clock, log } = context
   const isEnabled = flags['fast-endpoint-removal']
   annotations.set(FAST_ENDPOINT_REMOVAL_ANNOTATION, isEnabled ? 'true' : undefined)
+  const delayMs = readDuration(flags, 'endpoint-removal-delay')
+  annotations.set(ENDPOINT_REMOVAL_DELAY_ANNOTATION, isEnabled ? String(delayMs) : undefined)
   if (!isEnabled) return {}
   const remover = new EndpointRemover({
     kube: kube.within(REQUEST_MS),
     states: informers.of(configurationStates),
     services: informers.of(services, { whole: true }),
     slices: further.of(endpointSlices, { labelSelector: MANAGED_BY_KUBERNETES, project: onlyEndpoints }),
+    nodes: nodeCache(context),
+    layer2Statuses: further.of(serviceL2Statuses, { namespace }),
+    bgpStatuses: further.of(serviceBGPStatuses, { namespace, project: onlyStatus }),
     backends: flags['remove-backend-endpoints'] ? backendCaches(context) : undefined,
     namespace,
     lbClass: flags['lb-class'],

@@ -8,9 +8,10 @@ import {
 import { type ObjectRef, objectKey } from '../../../core/object.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { handlesClass, REMOVE_ENDPOINTS_ANNOTATION } from '../../../core/service.ts'
+import type { Announcer } from './announcers.ts'
 import type { RemovalVerdict } from './verdicts.ts'
 
-type KeepReason = Reason<'lastReadyEndpoint' | 'exempt'>
+export type KeepReason = Reason<'lastReadyEndpoint' | 'exempt' | 'rolloutPending' | 'nodeCordoned'>
 
 export interface PodOnNode {
   readonly pod: { readonly namespace: string; readonly name: string; readonly uid: string }
@@ -27,6 +28,8 @@ export interface EndpointFacts {
   readonly verdicts: ReadonlyMap<string, RemovalVerdict>
   readonly slices: readonly EndpointSliceResource[]
   readonly serviceOf: (ref: ObjectRef) => ServiceResource | undefined
+  /** By the key of a Service. */
+  readonly announcers: ReadonlyMap<string, readonly Announcer[]>
   readonly lbClass: string
   /** The keys of the Services that routes name. Absent if only load balancers are covered. */
   readonly backends?: ReadonlySet<string>
@@ -37,7 +40,7 @@ export type SliceEndpoint = NonNullable<EndpointSliceResource['endpoints']>[numb
 /** A ready endpoint of one Service on a reported node. */
 interface Use extends PodOnNode {
   readonly service: ServiceResource
-  /** The Service has no ready endpoint of this address family on a node without a verdict. */
+  /** The Service has no ready endpoint on a node without a verdict, for this address family and a port. */
   readonly isLast: boolean
 }
 
@@ -48,17 +51,21 @@ export function decidePods(facts: EndpointFacts): PodDecision[] {
   const kept = new Map<string, KeepReason>()
   for (const use of usesOf(facts)) {
     if (isCovered(use.service, facts)) covered.set(use.pod.uid, use)
-    const reason = reasonToKeep(use)
+    const reason = reasonToKeep(use, facts)
     if (reason !== undefined) kept.set(use.pod.uid, reason)
   }
   return [...covered.values()].map(({ pod, node }) => {
     const verdict = facts.verdicts.get(node)!
     const keep = kept.get(pod.uid)
     if (verdict.code !== 'nodeUnreachable') return { pod, node, remove: false, reason: verdict }
-    if (keep === undefined) return { pod, node, remove: true, reason: verdict }
-    const message = `${verdict.message}, but ${keep.message}`
-    return { pod, node, remove: false, reason: { code: keep.code, message } }
+    const removal = { pod, node, remove: true, reason: verdict }
+    return keep === undefined ? removal : keepInstead(removal, keep)
   })
+}
+
+export function keepInstead({ pod, node, reason }: PodDecision, keep: KeepReason): PodDecision {
+  const message = `${reason.message}, but ${keep.message}`
+  return { pod, node, remove: false, reason: { code: keep.code, message } }
 }
 
 function isCovered(service: ServiceResource, { lbClass, backends }: EndpointFacts): boolean {
@@ -68,16 +75,30 @@ function isCovered(service: ServiceResource, { lbClass, backends }: EndpointFact
   return annotationOf(service) !== undefined || backends.has(objectKey(service.metadata))
 }
 
-function reasonToKeep({ service, isLast }: Use): KeepReason | undefined {
+function reasonToKeep(use: Use, facts: EndpointFacts): KeepReason | undefined {
+  const { service } = use
   const subject = `the Service ${service.metadata.name}`
   const annotation = annotationOf(service)
   if (annotation !== undefined && annotation !== 'true') {
     const value = annotation === 'false' ? 'false' : 'neither true nor false'
     return { code: 'exempt', message: `${REMOVE_ENDPOINTS_ANNOTATION} of ${subject} is ${value}` }
   }
-  if (isLast && followsReadiness(service))
-    return { code: 'lastReadyEndpoint', message: `${subject} has no ready endpoint on another node` }
-  return undefined
+  const lack = followsReadiness(service) ? whyIrreplaceable(use, facts) : undefined
+  return lack === undefined ? undefined : { code: 'lastReadyEndpoint', message: `${subject} ${lack}` }
+}
+
+/** Undefined if endpoints on other nodes can take all traffic of this one. The text follows the Service's name. */
+function whyIrreplaceable({ service, node, isLast }: Use, facts: EndpointFacts): string | undefined {
+  const { internalTrafficPolicy, externalTrafficPolicy } = service.spec ?? {}
+  if (isLast) return 'has no ready endpoint on another node'
+  if (internalTrafficPolicy === 'Local') return "has internalTrafficPolicy Local, so the node's clients need this Pod"
+  if (externalTrafficPolicy !== 'Local') return undefined
+  // Speakers know advertisements, interfaces and shared addresses, so their announcement shows that a node can serve.
+  const announcers = facts.announcers.get(objectKey(service.metadata)) ?? []
+  const remaining = new Set(announcers.filter(other => !facts.verdicts.has(other.node)).map(({ protocol }) => protocol))
+  const lost = announcers.filter(own => own.node === node && !remaining.has(own.protocol))
+  if (remaining.size > 0 && lost.length === 0) return undefined
+  return 'has externalTrafficPolicy Local, and no other node announces it in the same way'
 }
 
 function annotationOf({ metadata }: ServiceResource): string | undefined {
@@ -91,14 +112,14 @@ function followsReadiness({ spec }: ServiceResource): boolean {
 
 function usesOf({ verdicts, slices, serviceOf }: EndpointFacts): Use[] {
   const isReported = ({ nodeName = '' }: SliceEndpoint) => verdicts.has(nodeName)
-  const surviving = new Set(slices.filter(slice => !readyEndpoints(slice).every(isReported)).map(groupOf))
+  const surviving = new Set(slices.filter(slice => !readyEndpoints(slice).every(isReported)).flatMap(groupsOf))
   return slices.flatMap(slice => {
     const service = serviceOf(serviceRefOf(slice))
     if (service === undefined) return []
     return readyEndpoints(slice)
       .filter(isReported)
       .flatMap(endpoint => podOf(slice, endpoint) ?? [])
-      .map(target => ({ ...target, service, isLast: !surviving.has(groupOf(slice)) }))
+      .map(target => ({ ...target, service, isLast: groupsOf(slice).some(group => !surviving.has(group)) }))
   })
 }
 
@@ -117,9 +138,10 @@ function readyEndpoints({ endpoints }: EndpointSliceResource): SliceEndpoint[] {
   return (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false)
 }
 
-/** The slices of one Service and address family have the same key. */
-function groupOf({ metadata, addressType }: EndpointSliceResource): string {
-  return `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL]}/${addressType}`
+/** A key for each port of the slice's Service and address family. A Pod that lacks a named port is in another slice. */
+function groupsOf(slice: EndpointSliceResource): string[] {
+  const family = `${objectKey(serviceRefOf(slice))}/${slice.addressType}`
+  return [family, ...(slice.ports ?? []).map(({ name }) => `${family}/${name}`)]
 }
 
 function isServed(resource: ServiceResource, lbClass: string): boolean {
@@ -129,12 +151,18 @@ function isServed(resource: ServiceResource, lbClass: string): boolean {
 }
 
 /** What the cache keeps of an EndpointSlice. The endpoints stay complete, because a patch replaces their list. */
-export function onlyEndpoints({ metadata, addressType, endpoints }: EndpointSliceResource): EndpointSliceResource {
+export function onlyEndpoints({
+  metadata,
+  addressType,
+  endpoints,
+  ports,
+}: EndpointSliceResource): EndpointSliceResource {
   const { name, namespace, uid, resourceVersion } = metadata
   const labels = { [SERVICE_NAME_LABEL]: metadata.labels?.[SERVICE_NAME_LABEL] ?? '' }
   return {
     metadata: { name, namespace, uid, resourceVersion, labels },
     addressType,
     endpoints,
+    ports: ports?.map(port => ({ name: port.name })),
   }
 }

@@ -1,3 +1,4 @@
+export { onlyStatus } from './announcers.ts'
 export type { BackendCaches } from './backends.ts'
 export { onlyIngressBackends, onlyRouteBackends } from './backends.ts'
 export { onlyEndpoints } from './endpoints.ts'

@@ -1,32 +1,33 @@
 /** Sets the condition Ready of a Pod to False, as Kubernetes' node controller does later. Kubelet sets it back. */
-import { isPodReady, type PodResource, pods } from '../../../api/index.ts'
+import { type PodResource, pods } from '../../../api/index.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
 import { type Clock, type KubeApi, KubeError } from '../../../ports/index.ts'
-import type { PodDecision, PodOnNode } from './endpoints.ts'
+import type { PodOnNode } from './endpoints.ts'
 
-export interface Marking {
-  /** As it is now: not ready. Undefined if it is gone, or is another one by now. */
-  readonly pod: PodResource | undefined
-  /** False if there was nothing to do. */
-  readonly hasWritten: boolean
-}
+const REASON = 'NodeUnreachable'
 
-/** @throws KubeError */
-export async function markNotReady(decision: PodDecision, kube: KubeApi, clock: Clock): Promise<Marking> {
-  const pod = await readPod(decision, kube)
-  if (pod === undefined || !isPodReady(pod)) return { pod, hasWritten: false }
+/** Returns the Pod as it is afterwards, or undefined if it is gone. @throws KubeError */
+export function markNotReady(
+  pod: PodResource,
+  reason: string,
+  kube: KubeApi,
+  clock: Clock,
+): Promise<PodResource | undefined> {
   const notReady = {
     type: 'Ready',
     status: 'False',
-    reason: 'NodeUnreachable',
-    message: `MetalLB: ${decision.reason.message}`,
+    reason: REASON,
+    message: `MetalLB: ${reason}`,
     lastTransitionTime: formatTimestamp(clock.now()),
   }
   const conditions = pod.status?.conditions?.map(condition => (condition.type === 'Ready' ? notReady : condition))
   // The list is written as a whole, so a conflicting write must fail.
   const body = { metadata: { resourceVersion: pod.metadata.resourceVersion }, status: { conditions } }
-  const marked = await kube.patch(pods, decision.pod, { type: 'merge', body }, 'status').catch(ignoreNotFound)
-  return { pod: marked, hasWritten: marked !== undefined }
+  return kube.patch(pods, pod.metadata, { type: 'merge', body }, 'status').catch(ignoreNotFound)
+}
+
+export function isMarked({ status }: PodResource): boolean {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.reason === REASON
 }
 
 /** Undefined if the Pod is gone, or is another one by now. @throws KubeError */
@@ -35,6 +36,6 @@ export async function readPod({ pod, node }: PodOnNode, kube: KubeApi): Promise<
   return found?.metadata.uid === pod.uid && found.spec?.nodeName === node ? found : undefined
 }
 
-function ignoreNotFound(error: unknown): undefined {
+export function ignoreNotFound(error: unknown): undefined {
   if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
 }

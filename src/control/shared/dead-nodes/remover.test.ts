@@ -2,14 +2,19 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   configurationStates,
+  daemonSets,
   type EndpointSliceResource,
   endpointSlices,
   ingresses,
+  nodes,
   type PodResource,
   pods,
   referenceGrants,
   type ServiceResource,
+  serviceBGPStatuses,
+  serviceL2Statuses,
   services,
+  statefulSets,
 } from '../../../api/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -54,6 +59,9 @@ class Setup {
     const sources = { states: kube.informer(configurationStates), services: serviceCache, slices }
     const remover = new EndpointRemover({
       ...sources,
+      nodes: kube.informer(nodes),
+      layer2Statuses: kube.informer(serviceL2Statuses),
+      bgpStatuses: kube.informer(serviceBGPStatuses),
       backends: this.#backends,
       kube,
       namespace: NAMESPACE,
@@ -94,7 +102,7 @@ class Setup {
   }
 
   /** Pods whose name ends with `-` are not ready. */
-  slice(service: string, podNames: readonly string[], addressType = 'IPv4', suffix = ''): void {
+  slice(service: string, podNames: readonly string[], addressType = 'IPv4', suffix = '', port = 'http'): void {
     const slice: EndpointSliceResource = {
       metadata: {
         namespace: 'default',
@@ -105,8 +113,9 @@ class Setup {
       endpoints: podNames.map(name => ({
         nodeName: name[0],
         conditions: { ready: !name.endsWith('-') },
-        targetRef: { kind: 'Pod', name, uid: `uid-${name}` },
+        targetRef: { kind: 'Pod', name: name.replace('-', ''), uid: `uid-${name.replace('-', '')}` },
       })),
+      ports: [{ name: port }],
     }
     this.kube.put(endpointSlices, onlyEndpoints(slice))
   }
@@ -114,6 +123,26 @@ class Setup {
   pod(name: string, { uid = `uid-${name}`, nodeName = name[0] } = {}): void {
     const metadata = { namespace: 'default', name, uid }
     this.kube.put(pods, { metadata, spec: { nodeName }, status: { conditions: [GATE, READY] } })
+  }
+
+  node(name: string, { ready = 'True', unschedulable = false } = {}): void {
+    const status = { conditions: [{ type: 'Ready', status: ready }] }
+    this.kube.put(nodes, { metadata: { name }, spec: { unschedulable }, status })
+  }
+
+  /** The node announces `web`: by BGP if there is a list of peers, and otherwise in layer 2. */
+  announce(node: string, peers?: string[], labels = {}): void {
+    const status = { node, serviceNamespace: 'default', serviceName: 'web', peers }
+    const metadata = { namespace: NAMESPACE, name: node, labels }
+    this.kube.put(peers ? serviceBGPStatuses : serviceL2Statuses, { metadata, status })
+  }
+
+  /** Makes c1 a Pod of revision 1 of the workload `web`. */
+  own(kind: string): void {
+    const pod = this.kube.peek(pods, { namespace: 'default', name: 'c1' })!
+    const ownerReferences = [{ apiVersion: 'apps/v1', kind, name: 'web', uid: 'owner', controller: true }]
+    const labels = { 'pod-template-generation': '1', 'controller-revision-hash': '1' }
+    this.kube.put(pods, { ...pod, metadata: { ...pod.metadata, ownerReferences, labels } })
   }
 
   annotate(name: string, value: string): void {
@@ -197,6 +226,7 @@ const LAST_ENDPOINTS: Readonly<Record<string, (setup: Setup) => void>> = {
   'the other Pods are not ready': setup => setup.slice('web', ['a1-', 'c1']),
   'all Pods are on the dead node': setup => setup.service('web', ['c1', 'c2']),
   'only it has an IPv6 address': setup => setup.slice('web', ['c1'], 'IPv6'),
+  'only it has a named port': setup => setup.slice('web', ['c1'], 'IPv4', '-2', 'admin'),
   'another Service has only this Pod': setup => setup.service('one', ['c1'], { type: 'ClusterIP' }),
 }
 
@@ -432,4 +462,103 @@ test('two replicas begin with different Pods of a full node', async () => {
   await setup.clock.advanceAsync(1000, 100)
   assert.equal(new Set(setup.kube.calls.slice(0, 64)).size, 64)
   assert.deepEqual(setup.endpoints, ['a1'])
+})
+
+test('a Pod stays if one of its Services has internalTrafficPolicy Local', async () => {
+  const setup = new Setup()
+  setup.service('nearby', ['a1', 'c1'], { type: 'ClusterIP', internalTrafficPolicy: 'Local' })
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, [])
+  assert.match(setup.recorder.events[0]!, /the Service nearby has internalTrafficPolicy Local/)
+})
+
+const NO_SUCCESSOR: Readonly<Record<string, Parameters<Setup['announce']>[]>> = {
+  'nobody announces it': [],
+  'only the dead node announces it': [['c']],
+  'another node announces it only by BGP': [['c'], ['a', ['router']]],
+  'another node has no peer': [['a', []]],
+  "another node answers with the dead node's MAC": [['a', undefined, { 'metallb.io/interim-owner': 'true' }]],
+}
+
+for (const [name, announcements] of Object.entries(NO_SUCCESSOR))
+  test(`the Pod of a Local Service stays until another node takes over: ${name}`, async () => {
+    const setup = new Setup()
+    setup.service('web', ['a1', 'b1', 'c1'], { externalTrafficPolicy: 'Local' })
+    for (const announcement of announcements) setup.announce(...announcement)
+    await setup.agreeOn('c')
+    assert.deepEqual(setup.notReady, [])
+    setup.announce('b')
+    await setup.clock.advanceAsync(1)
+    assert.deepEqual(setup.notReady, ['c1'])
+  })
+
+/** Node c is back with its Pod still marked, and a new replica finds node b reported. */
+async function secondOutage(readinessOfC: string): Promise<Setup> {
+  const setup = new Setup()
+  await setup.agreeOn('c')
+  await setup.remover.stop()
+  setup.slice('web', ['a1', 'b1', 'c1-'])
+  setup.node('c', { ready: readinessOfC })
+  await setup.agreeOn('b')
+  setup.addReplica()
+  await setup.agreeOn('b')
+  return setup
+}
+
+test('a node counts towards the limit until its Pods are ready again', async () => {
+  const setup = await secondOutage('True')
+  assert.deepEqual(setup.notReady, ['c1'])
+  assert.match(setup.recorder.events[1]!, /2 nodes are unreachable or still have marked Pods, and the limit is 1$/)
+  setup.service('web', ['a1', 'b1', 'c1'])
+  await setup.clock.advanceAsync(1)
+  assert.deepEqual(setup.notReady, ['b1'])
+})
+
+test('a node that Kubernetes has given up does not count towards the limit', async () => {
+  assert.deepEqual((await secondOutage('Unknown')).notReady, ['b1', 'c1'])
+})
+
+test('a Pod that is not ready for another reason does not count, and is read once', async () => {
+  const setup = new Setup()
+  setup.node('b')
+  setup.slice('web', ['a1', 'b1-', 'c1'])
+  await setup.agreeOn('c')
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.kube.calls, ['get pods default/b1', 'get pods default/c1', 'patch/status pods default/c1'])
+})
+
+const UP_TO_DATE = { revision: '1', updatedNumberScheduled: 3, observedGeneration: 1, type: 'RollingUpdate' }
+const ROLLOUTS: Readonly<Record<string, [change: Partial<typeof UP_TO_DATE>, isMarked: boolean]>> = {
+  'no rollout': [{}, true],
+  'the Pod is outdated': [{ revision: '2', updatedNumberScheduled: 1 }, false],
+  'only other Pods are outdated': [{ updatedNumberScheduled: 1 }, true],
+  'its controller has not seen the change': [{ observedGeneration: 0 }, false],
+  'Pods are replaced by hand': [{ revision: '2', updatedNumberScheduled: 1, type: 'OnDelete' }, true],
+}
+
+for (const workload of [daemonSets, statefulSets])
+  for (const [name, [change, isMarked]] of Object.entries(ROLLOUTS))
+    test(`the Pod of a ${workload.kind} ${isMarked ? 'is marked' : 'stays'}: ${name}`, async () => {
+      const setup = new Setup()
+      const { revision, type, ...counts } = { ...UP_TO_DATE, ...change }
+      const annotations = { 'deprecated.daemonset.template.generation': revision }
+      const object = {
+        metadata: { namespace: 'default', name: 'web', generation: 1, annotations },
+        spec: { updateStrategy: { type }, template: { metadata: {}, spec: { containers: [] } } },
+        status: { ...counts, currentNumberScheduled: 3, updateRevision: revision },
+      }
+      setup.kube.put(workload, object)
+      setup.own(workload.kind)
+      await setup.agreeOn('c')
+      assert.deepEqual(setup.notReady, isMarked ? ['c1'] : [])
+      assert.match(setup.recorder.events.join(), isMarked ? /EndpointRemoved/ : /EndpointKept .* the rollout of the/)
+    })
+
+test('on a cordoned node, only the Pods of DaemonSets are marked', async () => {
+  const setup = new Setup()
+  setup.service('web', ['a1', 'c1', 'c2'])
+  setup.own('DaemonSet')
+  setup.node('c', { unschedulable: true })
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, ['c1'])
 })

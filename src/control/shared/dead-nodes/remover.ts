@@ -2,7 +2,12 @@
 import {
   type ConfigurationStateResource,
   type EndpointSliceResource,
+  isPodReady,
+  type NodeResource,
+  type PodResource,
   pods,
+  type ServiceBGPStatusResource,
+  type ServiceL2StatusResource,
   type ServiceResource,
 } from '../../../api/index.ts'
 import { objectKey } from '../../../core/object.ts'
@@ -22,9 +27,12 @@ import {
 } from '../../../ports/index.ts'
 import { isSpeakerState } from '../config/index.ts'
 import { WorkQueue } from '../queue.ts'
+import { announcersByService } from './announcers.ts'
 import { type BackendCaches, backendKeys } from './backends.ts'
-import { decidePods, type PodDecision } from './endpoints.ts'
-import { type Marking, markNotReady } from './not-ready.ts'
+import { deletionRiskOf } from './deletion.ts'
+import { decidePods, keepInstead, type PodDecision } from './endpoints.ts'
+import { MarkedNodes } from './marked-nodes.ts'
+import { markNotReady, readPod } from './not-ready.ts'
 import { reportOf } from './report.ts'
 import { SliceWriter } from './slice-writer.ts'
 import { judgeNodes, type RemovalVerdict } from './verdicts.ts'
@@ -34,6 +42,9 @@ export interface EndpointRemoverOptions {
   readonly states: Informer<ConfigurationStateResource>
   readonly services: Informer<ServiceResource>
   readonly slices: Informer<EndpointSliceResource>
+  readonly nodes: Informer<NodeResource>
+  readonly layer2Statuses: Informer<ServiceL2StatusResource>
+  readonly bgpStatuses: Informer<ServiceBGPStatusResource>
   /** With these, the back ends of routes are covered too, and the EndpointSlices of marked Pods are written. */
   readonly backends?: BackendCaches
   readonly namespace: string
@@ -47,10 +58,18 @@ export interface EndpointRemoverOptions {
 
 /** What has been done about a node since most speakers report it. */
 interface Outage {
-  /** UIDs of Pods that were not ready at some time. If one is ready again, its kubelet lives, and is not overruled. */
-  readonly removed: Set<string>
+  /**
+   * UIDs of Pods that were not ready at some time, or that Kubernetes could delete. If one is ready again, its kubelet
+   * lives, and is not overruled.
+   */
+  readonly settled: Set<string>
   /** UIDs of Pods with an event that says why they stay. */
   readonly kept: Set<string>
+}
+
+interface Marking {
+  /** Absent if the Pod is gone, or stays ready. */
+  readonly notReady?: PodResource | undefined
 }
 
 /** Pods are written in batches of this size. Each batch is decided anew, so that a withdrawn report stops the rest. */
@@ -67,6 +86,7 @@ export class EndpointRemover implements Task {
   readonly #options: EndpointRemoverOptions
   readonly #queue: WorkQueue
   readonly #sliceWriter: SliceWriter | undefined
+  readonly #markedNodes: MarkedNodes
   readonly #decisions: Counter
   readonly #outages = new Map<string, Outage>()
   /** The verdict that was logged last, by node. */
@@ -80,17 +100,21 @@ export class EndpointRemover implements Task {
     this.#queue = new WorkQueue({ name: this.name, clock, log, backoffMs, handle: () => this.#reconcile() })
     const isReported = (node: string) => this.#outages.has(node)
     this.#sliceWriter = options.backends && new SliceWriter({ ...options, isReported, backoffMs })
+    this.#markedNodes = new MarkedNodes(options)
     this.#decisions = metrics.counter(CONTROLLER_METRICS.deadNodePods)
   }
 
   start(): void {
-    const { states, slices } = this.#options
+    const { states, slices, layer2Statuses, bgpStatuses } = this.#options
     const review = () => this.#queue.add(this.name)
+    const reviewInOutage = () => {
+      if (this.#outages.size > 0) review()
+    }
     this.#unsubscribe = [
       states.subscribe(review),
-      slices.subscribe(() => {
-        if (this.#outages.size > 0) review()
-      }),
+      slices.subscribe(reviewInOutage),
+      layer2Statuses.subscribe(reviewInOutage),
+      bgpStatuses.subscribe(reviewInOutage),
     ]
     this.#queue.start()
   }
@@ -106,13 +130,16 @@ export class EndpointRemover implements Task {
 
   async #reconcile(): Promise<'done' | 'retry'> {
     await null // a list notifies once for each object, and all of them must be in the cache
-    const decisions = this.#decide()
+    const reported = agreed(this.#judge(0))
+    this.#followOutages(reported)
+    const stillMarked = reported.size === 0 ? 0 : (await this.#markedNodes.find(reported)).size
+    const decisions = this.#decide(this.#judge(stillMarked))
     for (const decision of decisions.filter(({ remove }) => !remove)) this.#keep(decision)
     const due = decisions.filter(({ remove }) => remove)
     if (due.length === 0) return 'done'
     const slicesBefore = this.#options.slices.list()
     const markings = await Promise.all(this.#batchOf(due).map(decision => this.#remove(decision)))
-    const notReady = markings.flatMap(marking => marking?.pod ?? [])
+    const notReady = markings.flatMap(marking => marking?.notReady ?? [])
     this.#sliceWriter?.add(notReady, slicesBefore)
     const goesOn = due.length > BATCH && markings.some(Boolean)
     if (goesOn) this.#queue.add(this.name)
@@ -126,30 +153,38 @@ export class EndpointRemover implements Task {
     return [...due, ...due].slice(start, start + BATCH)
   }
 
-  /** Without the Pods that were removed already. */
-  #decide(): PodDecision[] {
-    const { states, services, slices, backends, namespace, lbClass, clock } = this.#options
+  #judge(stillMarked: number): Map<string, RemovalVerdict> {
+    const { states, namespace, clock } = this.#options
     const speakers = states.list().filter(state => state.metadata.namespace === namespace && isSpeakerState(state))
-    const all = judgeNodes(speakers.map(reportOf), clock.now())
+    return judgeNodes(speakers.map(reportOf), clock.now(), stillMarked)
+  }
+
+  /** Without the Pods that are settled already. */
+  #decide(all: ReadonlyMap<string, RemovalVerdict>): PodDecision[] {
+    const { services, slices, nodes, layer2Statuses, bgpStatuses, backends, lbClass } = this.#options
     this.#logVerdicts(all)
-    // The report of a speaker that has died since may stay for long. It must not make two outages look like one.
-    const verdicts = new Map([...all].filter(([, { code }]) => code !== 'tooFewReports'))
+    const verdicts = agreed(all)
     this.#followOutages(verdicts)
-    if (verdicts.size === 0 || !services.synced || !slices.synced) return []
+    if (verdicts.size === 0 || ![services, slices, nodes].every(({ synced }) => synced)) return []
     const decisions = decidePods({
       verdicts,
       slices: slices.list(),
       serviceOf: ref => services.get(ref),
+      announcers: announcersByService(layer2Statuses.list(), bgpStatuses.list()),
       lbClass,
       backends: backends && backendKeys(backends),
     })
-    return decisions.filter(({ pod, node }) => !this.#outages.get(node)?.removed.has(pod.uid))
+    return decisions.filter(({ pod, node }) => !this.#outages.get(node)?.settled.has(pod.uid))
   }
 
   #followOutages(verdicts: ReadonlyMap<string, RemovalVerdict>): void {
-    for (const node of this.#outages.keys()) if (!verdicts.has(node)) this.#outages.delete(node)
+    for (const node of this.#outages.keys()) {
+      if (verdicts.has(node)) continue
+      this.#outages.delete(node)
+      this.#markedNodes.forget()
+    }
     for (const node of verdicts.keys())
-      if (!this.#outages.has(node)) this.#outages.set(node, { removed: new Set(), kept: new Set() })
+      if (!this.#outages.has(node)) this.#outages.set(node, { settled: new Set(), kept: new Set() })
   }
 
   #logVerdicts(verdicts: ReadonlyMap<string, RemovalVerdict>): void {
@@ -175,15 +210,11 @@ export class EndpointRemover implements Task {
 
   /** Undefined if it has to be tried again. */
   async #remove(decision: PodDecision): Promise<Marking | undefined> {
-    const { kube, recorder, clock, log } = this.#options
-    const { pod, node, reason } = decision
+    const { log } = this.#options
+    const { pod, node } = decision
     try {
-      const marking = await markNotReady(decision, kube, clock)
-      if (marking.hasWritten) {
-        recorder.event(eventTarget(pods, pod), 'Warning', 'EndpointRemoved', `marked as not ready: ${reason.message}`)
-        this.#record('removed', decision)
-      }
-      this.#outages.get(node)?.removed.add(pod.uid)
+      const marking = await this.#markIfSafe(decision)
+      this.#outages.get(node)?.settled.add(pod.uid)
       return marking
     } catch (error) {
       const isRace = error instanceof KubeError && error.code === 'CONFLICT'
@@ -192,8 +223,31 @@ export class EndpointRemover implements Task {
     }
   }
 
+  /** @throws KubeError */
+  async #markIfSafe(decision: PodDecision): Promise<Marking> {
+    const { kube, nodes, recorder, clock } = this.#options
+    const { message } = decision.reason
+    const pod = await readPod(decision, kube)
+    if (pod === undefined || !isPodReady(pod)) return { notReady: pod }
+    const risk = await deletionRiskOf(pod, nodes, kube)
+    if (risk !== undefined) {
+      this.#keep(keepInstead(decision, risk))
+      return {}
+    }
+    const notReady = await markNotReady(pod, message, kube, clock)
+    if (notReady === undefined) return {}
+    recorder.event(eventTarget(pods, decision.pod), 'Warning', 'EndpointRemoved', `marked as not ready: ${message}`)
+    this.#record('removed', decision)
+    return { notReady }
+  }
+
   #record(action: 'removed' | 'kept', { pod, node, reason }: PodDecision): void {
     this.#decisions.inc({ action, reason: reason.code })
     this.#options.log.warn({ op: OP, pod: objectKey(pod), node, action, reason: reason.code, msg: reason.message })
   }
+}
+
+/** The report of a speaker that has died since may stay for long. It must not make two outages look like one. */
+function agreed(verdicts: ReadonlyMap<string, RemovalVerdict>): Map<string, RemovalVerdict> {
+  return new Map([...verdicts].filter(([, { code }]) => code !== 'tooFewReports'))
 }

@@ -28,6 +28,7 @@ class Setup {
   readonly listeners = new Listeners<MemberEvent>()
   readonly ports = new FakeNodePorts(this.clock)
   absence: 'dead' | 'left' = 'dead'
+  delayMs: string | undefined
   reporter!: NodeReporter
 
   async start(enabled = true): Promise<this> {
@@ -68,6 +69,7 @@ class Setup {
 
   setOption(enabled: boolean): void {
     const annotations: Record<string, string> = enabled ? { 'metallb.io/fast-endpoint-removal': 'true' } : {}
+    if (this.delayMs) annotations['metallb.io/endpoint-removal-delay-ms'] = this.delayMs
     this.kube.put(configurationStates, { metadata: { namespace, name: 'controller', annotations } })
   }
 
@@ -361,4 +363,37 @@ test('a report is new also if an earlier one about that node was never stored', 
   mock.restore()
   await setup.wait(500)
   assert.deepEqual(setup.reported, ['b'])
+})
+
+const startWithDelay = () => Object.assign(new Setup(), { delayMs: '4000' }).start()
+
+for (const answer of [undefined, 'accepted'] as const)
+  test(`with a delay of 4 s, a node that ${answer ? 'hangs' : 'is silent'} is reported just after it`, async () => {
+    const setup = await startWithDelay()
+    setup.ports.answer = () => answer
+    setup.setMember(false)
+    await setup.wait(4100)
+    assert.deepEqual(setup.kube.calls, [])
+    await setup.wait(150)
+    assert.deepEqual(setup.reported, ['b'])
+  })
+
+test('short pauses do not add up to the delay, even while the speaker stays away', async () => {
+  const setup = await startWithDelay()
+  setup.setMember(false)
+  for (let pause = 0; pause < 5; pause++) {
+    setup.ports.answer = () => 'responded'
+    await setup.wait(1100)
+    setup.ports.answer = () => undefined
+    await setup.wait(4000)
+  }
+  assert.deepEqual(setup.kube.calls, [])
+})
+
+test('no report follows if the option is turned off during the delay', async () => {
+  const setup = await startWithDelay()
+  await setup.die()
+  setup.setOption(false)
+  await setup.wait(5000)
+  assert.deepEqual(setup.log.lines, [])
 })

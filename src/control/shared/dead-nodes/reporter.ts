@@ -2,6 +2,7 @@
 import {
   type ConfigurationStateResource,
   configurationStates,
+  ENDPOINT_REMOVAL_DELAY_ANNOTATION,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
@@ -48,7 +49,10 @@ export class NodeReporter implements Task {
       ownState.subscribe(() => this.#queue.add(this.name)),
       controllerState.subscribe(({ kind, object: { metadata } }) => {
         // The object is deleted with the controllers' Pods, which says nothing about the option.
-        if (kind !== 'deleted') this.#setEnabled(metadata.annotations?.[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
+        if (kind === 'deleted') return
+        const { annotations = {} } = metadata
+        this.#setEnabled(annotations[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
+        if (this.#watch !== undefined) this.#watch.delayMs = Number(annotations[ENDPOINT_REMOVAL_DELAY_ANNOTATION]) || 0
       }),
     ]
   }

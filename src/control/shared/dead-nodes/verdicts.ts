@@ -11,9 +11,10 @@ const NODES_PER_DEAD_NODE = 3
 
 /**
  * A verdict for each reported node. `reports` has one entry for every speaker, also for those that report nothing. More
- * than half of them must agree, which the smaller side of a partition cannot achieve.
+ * than half of them must agree, which the smaller side of a partition cannot achieve. `stillMarked` nodes are
+ * back, but their Pods are not ready yet.
  */
-export function judgeNodes(reports: readonly Report[], nowMs: number): Map<string, RemovalVerdict> {
+export function judgeNodes(reports: readonly Report[], nowMs: number, stillMarked = 0): Map<string, RemovalVerdict> {
   const speakers = reports.length
   const needed = Math.max(MIN_REPORTS, Math.floor(speakers / 2) + 1)
   const allowed = Math.floor(speakers / NODES_PER_DEAD_NODE)
@@ -24,8 +25,9 @@ export function judgeNodes(reports: readonly Report[], nowMs: number): Map<strin
   function judge(node: string, times: readonly number[]): RemovalVerdict {
     const finding = `${times.length} of ${speakers} speakers get no heartbeat and no answer from node ${node}`
     if (times.length < needed) return { code: 'tooFewReports', message: `${finding}, but ${needed} must agree` }
-    if (unreachable > allowed) {
-      const message = `${finding}, but ${unreachable} nodes are unreachable and the limit is ${allowed}`
+    if (unreachable + stillMarked > allowed) {
+      const state = stillMarked === 0 ? 'are unreachable' : 'are unreachable or still have marked Pods,'
+      const message = `${finding}, but ${unreachable + stillMarked} nodes ${state} and the limit is ${allowed}`
       return { code: 'tooManyNodes', message }
     }
     if (times.filter(time => isFresh(time, nowMs)).length < needed) {

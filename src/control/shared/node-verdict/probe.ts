@@ -29,7 +29,7 @@ export interface ProbeOptions {
 /** A program has this long to respond. Upstream moves the addresses of a silent speaker after 5 s or more. */
 export const RESPONSE_MS = 3500
 /** A kernel has this long to accept or refuse a connection. */
-const CONNECT_MS = 500
+export const CONNECT_MS = 500
 /** TCP repeats a lost SYN only after a second, so each step opens a new connection until the kernel answers. */
 const STEP_MS = 100
 

@@ -1,6 +1,6 @@
 /** Decides from a probe whether a node still serves. */
 import type { Reason } from '../../../core/reason.ts'
-import { PROGRAMS, type ProbeResult, type Program, RESPONSE_MS } from './probe.ts'
+import { CONNECT_MS, PROGRAMS, type ProbeResult, type Program, RESPONSE_MS } from './probe.ts'
 
 /** `unproven`: nothing shows that the node serves, nor that it has failed, as behind a firewall. */
 export type NodeVerdict = Reason<'serving' | 'unproven' | 'hung' | 'stopped' | 'unreachable'>
@@ -34,6 +34,9 @@ export interface Evidence {
 
 /** Whether the node is known not to serve. */
 export const hasFailed = ({ code }: NodeVerdict): boolean => code !== 'serving' && code !== 'unproven'
+
+/** For how long a hung or unreachable node has been silent at least: the duration of one probe. */
+export const silenceMsOf = ({ code }: NodeVerdict): number => (code === 'hung' ? RESPONSE_MS : CONNECT_MS)
 
 export function openPorts(result: ProbeResult): Program[] {
   return [...programsWith('responded', result), ...programsWith('accepted', result)]
