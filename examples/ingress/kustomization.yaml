@@ -4,3 +4,9 @@ resources:
   - metallb.yaml
   - services.yaml
   - ingress.yaml
+# traefik/values.yaml makes Traefik use these retries.
+configMapGenerator:
+  - name: traefik-retry
+    namespace: default
+    files: [traefik/retry.yaml]
+    options: { disableNameSuffixHash: true }

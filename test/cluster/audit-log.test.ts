@@ -164,9 +164,9 @@ describe('the Roles', () => {
 
   test('grant no verb that is not used, except with a reason', () => {
     assert.deepEqual(
-      // The scenarios dhcp and backend-endpoints use those permissions.
+      // The scenarios dhcp, dead-node and backend-endpoints use those permissions.
       unusedPermissions(ROLES, account => audit.usedBy(account)).filter(
-        permission => !/ dhcpleases|watch (httproutes|grpcroutes|referencegrants)/.test(permission),
+        permission => !/ dhcpleases|get statefulsets|watch (httproutes|grpcroutes|referencegrants)/.test(permission),
       ),
       [],
     )

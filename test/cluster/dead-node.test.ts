@@ -24,10 +24,21 @@ import {
 } from '../framework/kubernetes/cluster.ts'
 import { faults } from '../framework/kubernetes/faults.ts'
 import { applyComponent } from '../framework/kubernetes/installation.ts'
+import { countOldPods, startStuckRollout } from '../framework/kubernetes/stuck-rollout.ts'
 import type { Frr } from '../framework/routers/frr.ts'
 import { answersAlone, successorOf } from '../framework/traffic/load.ts'
+import { NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
-import { webServers } from '../framework/workloads/index.ts'
+import {
+  fromPool,
+  poolYaml,
+  resourceYaml,
+  serviceYaml,
+  spreadServers,
+  WEB_CONTAINER,
+  webServers,
+  workloadYaml,
+} from '../framework/workloads/index.ts'
 import { nodeOfActiveController } from './active-controller.ts'
 import {
   DUAL_STACK_POOLS,
@@ -55,6 +66,29 @@ const MANIFEST = [
   ...ON_LAN.map(name => dualStackService(name, 'survivor', 'lan')),
   dualStackService('routed', 'survivor', 'bgp'),
 ].join('')
+
+const PINNED = '192.168.10.150'
+/** After a cut of 15 s, TCP's back-off delays the node's watches by less than this. */
+const CATCH_UP_MS = 20_000
+
+/** Each app has a Pod on each node. Only the given node may announce the Service `pinned`. */
+function specialWorkloads(node: string): string {
+  const container = { ...WEB_CONTAINER, resources: {} }
+  const servers = (app: string) => spreadServers(app, container, { replicas: NODES.length })
+  const daemons = (app: string) => workloadYaml('DaemonSet', app, { containers: [container] })
+  const service = (app: string, spec = '', pool = 'lan') => serviceYaml(app, app, spec, fromPool(pool))
+  const selector = `nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`
+  return [
+    poolYaml('pinned', `${PINNED}/32`),
+    resourceYaml('L2Advertisement', 'pinned', `ipAddressPools: [pinned], ${selector}`),
+    daemons('pinned') + service('pinned', 'externalTrafficPolicy: Local', 'pinned'),
+    daemons('local') + service('local', 'externalTrafficPolicy: Local', 'bgp'),
+    daemons('internal') + service('internal', 'internalTrafficPolicy: Local'),
+    daemons('stuck') + service('stuck'),
+    servers('replicated') + service('replicated'),
+    servers('stateful').replace('kind: Deployment', 'kind: StatefulSet') + service('stateful'),
+  ].join('')
+}
 
 const webPods = () => kube.list(pods, { namespace: 'default', labelSelector: 'app=survivor' })
 const readiness = ({ status }: PodResource) => status?.conditions?.find(({ type }) => type === 'Ready')
@@ -169,4 +203,27 @@ describe('fast endpoint removal', () => {
 
   test('a killed speaker on a living node causes no report, and no Pod is touched', () =>
     isHarmless('kubelet-stopped', 'speaker-killed')) // a kubelet would restart the speaker at once
+
+  test('a cut of 15 s marks no Pod that is irreplaceable or would be deleted', async t => {
+    await configure(specialWorkloads(lost))
+    await kubectl('rollout', 'status', '--namespace=default', 'daemonsets,statefulsets')
+    await Promise.all([startStuckRollout('daemonset', 'stuck'), startStuckRollout('deployment', 'replicated')])
+    await reach(PINNED)
+    const fresh = new NewConnections([PINNED])
+    t.after(() => fresh.stop())
+
+    const marked = await faults.during('link-down', lost, async () => {
+      await sleep(15_000)
+      const all = await kube.list(pods, { namespace: 'default' })
+      return all.filter(pod => readiness(pod)?.reason === 'NodeUnreachable').map(({ metadata }) => metadata.labels?.app)
+    })
+    await reach(PINNED)
+    const answeredAt = Date.now()
+    await until(async () => readiness(await webPodOn(lost))?.status === 'True', 'kubelet to catch up')
+    await until(() => fresh.knownUntil > answeredAt + CATCH_UP_MS, "the node's watches to catch up")
+
+    assert.deepEqual(marked.sort(), ['local', 'replicated', 'stateful', 'survivor'])
+    assert.deepEqual(fresh.failures(PINNED, answeredAt, Infinity), [])
+    assert.deepEqual([await countOldPods('stuck'), await countOldPods('replicated')], [NODES.length, NODES.length])
+  })
 })

@@ -1,7 +1,6 @@
 /** Applications behind real Traefik, with high availability: the examples, dead nodes, and events that kill none. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
@@ -39,8 +38,6 @@ import { IngressClient } from './ingress-client.ts'
 const ADDRESS = '192.168.10.250'
 const NODE = 'node3'
 const HAS_WORKERS = !SERVERS.includes(NODE)
-/** No request fails that begins this long after the fault. Of each, 2 s are Traefik's pause between two changes. */
-const BOUNDS_MS = { 'link-down': 5000, 'node-hangs': 7000 }
 /** The controller looks for missing CRDs at this interval. Nothing shows when it has found them. */
 const CRD_POLL_MS = 30_000
 /** The programs that are one service in k3s. Pods outlive its restart. */
@@ -57,8 +54,8 @@ const settings = (name: string) => parse(readFileSync(`examples/ingress/traefik/
 /** Each Traefik watches its own node's API server. Otherwise chance would decide whether its watch dies. */
 const env = HAS_WORKERS ? [] : settings('env')
 const RETRIES = {
-  args: settings('args'),
-  files: { '/config/retry.yaml': resolve('examples/ingress/traefik/retry.yaml') },
+  args: settings('values').additionalArguments,
+  configMaps: settings('values').volumes,
 }
 
 const inDefault = (...args: string[]) => kubectl('--namespace=default', ...args)
@@ -94,12 +91,12 @@ describe('behind Traefik', () => {
     const crdsNoticed = sleep(CRD_POLL_MS)
     await apply(GATEWAY_CLASS + traefikYaml('traefik', { env, args: ['--providers.kubernetesGateway'] }))
     await configure(layer2Yaml('lan', '192.168.10.200/30'))
+    await shell('kubectl apply -k examples/ingress')
     retrying = await startTraefik('retrying', { env, ...RETRIES })
     await Promise.all([areReady(), crdsNoticed])
   })
 
   test('examples/ingress serves its host', async () => {
-    await shell('kubectl apply -k examples/ingress')
     await answers('shop.example.com', /^web node/)
     await answers('other.example.com', /^404/)
   })
@@ -150,7 +147,7 @@ describe('behind Traefik', () => {
     }
 
     /** The fault lasts until these clients are served again. */
-    async function lose(t: TestContext, name: string, kind: keyof typeof BOUNDS_MS, clients = covered) {
+    async function lose(t: TestContext, name: string, kind: 'link-down' | 'node-hangs', clients = covered) {
       await announceFrom(name)
       await sleep(boundMs('established'))
       const leaders = await leadersOn(name)
@@ -163,7 +160,7 @@ describe('behind Traefik', () => {
         )
         for (const one of new Set([...all, ...clients])) t.diagnostic(one.summarySince(lostAt))
 
-        const deadline = (leaders.includes('etcd') ? writableAt : lostAt) + BOUNDS_MS[kind]
+        const deadline = (leaders.includes('etcd') ? writableAt : lostAt) + boundMs('behind-ingress')
         for (const one of covered) assert.equal(one.failuresSince(deadline).length, 0, one.summarySince(lostAt))
         assert.notEqual(exempt.failuresSince(lostAt).length, 0, 'the Pods of the node were in use')
         return lostAt

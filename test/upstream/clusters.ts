@@ -30,6 +30,8 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
       'kubelet-restart',
       'rollout',
       'link-flap',
+      'long-link-flap',
+      'pauses',
       'drain',
       'delete-node',
       'power-loss',
@@ -51,7 +53,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     hasIngress: true,
-    events: ['power-loss', 'hang', 'reboot'],
+    events: ['long-link-flap', 'pauses', 'power-loss', 'hang', 'reboot'],
   },
   {
     name: 'two-nodes',

@@ -25,6 +25,8 @@ export interface ClusterEvent {
   /** The event hits the first node, which has an API server. Other events hit the last one. */
   readonly hitsServer?: boolean
   readonly countsRestarts?: boolean
+  /** Behind an ingress, the workload also has sticky sessions and a stuck rollout. */
+  readonly countsLosses?: boolean
   run(scene: Scene): unknown
   /** Ends a fault that would last. */
   repair?(scene: Scene): unknown
@@ -73,6 +75,19 @@ export const EVENTS = {
     maxSeconds: 90, // TCP's back-off has grown to a minute
   },
   'link-flap': { run: ({ node }) => faults.during('link-down', node.name, () => sleep(2000)) },
+  'long-link-flap': {
+    countsLosses: true,
+    run: ({ node }) => faults.during('link-down', node.name, () => sleep(3500)),
+  },
+  pauses: {
+    countsLosses: true,
+    async run() {
+      for (const node of NODES.toReversed()) {
+        await pause(node, 3000)
+        await sleep(5000)
+      }
+    },
+  },
   'link-loss': {
     ...lasting('link-down'),
     async repair() {
@@ -135,6 +150,12 @@ export const EVENTS = {
 } satisfies Record<string, ClusterEvent>
 
 export type EventName = keyof typeof EVENTS
+
+/** As in the snapshot of a virtual machine, the node keeps its carrier, and neither runs nor gets frames. */
+function pause(node: string, ms: number): Promise<void> {
+  const others = [...NODES, 'router', 'client'].filter(name => name !== node)
+  return faults.during('partition', node, () => faults.during('node-hangs', node, () => sleep(ms)), others)
+}
 
 async function shutDown({ name }: Machine, powerOffAfterMs: number): Promise<void> {
   await faults.inject('node-shutdown', name)

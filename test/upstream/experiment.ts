@@ -11,6 +11,7 @@ import { FIRST_FREE_PORT, NewConnections } from '../framework/traffic/new-connec
 import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
 import { install, namespaceOf } from './installations.ts'
+import { watchLastingHarm } from './lasting-harm.ts'
 import {
   HOLD_TIME_SECONDS,
   type Installation,
@@ -60,6 +61,10 @@ export class Experiment {
     if (node !== this.#node) await this.#placeServicesOn(node)
     await this.#prepare()
     const scene = { node, router: this.#router, installations: this.#installations, shortageMs }
+    const watched = this.#services.filter(({ isIngress }) => isIngress && event.countsLosses)
+    const harms = await Promise.all(
+      watched.map(service => watchLastingHarm(service.installation, this.#addressesOf(service)[0]!)),
+    )
     const fresh = new NewConnections(this.#addresses())
     let open: OpenConnections | undefined
     try {
@@ -75,7 +80,9 @@ export class Experiment {
         await event.run(scene)
         await this.#awaitOutcome(event, startedAt, fresh, open)
         const podsAfter = event.countsRestarts ? await this.#pods() : undefined
+        const losses = await Promise.all(harms.map(harm => harm.count()))
         phase = this.#phase('event', startedAt, fresh, service => ({
+          lost: losses[watched.indexOf(service)],
           open: countLost(open!.states, this.#addressesOf(service)),
           restarts: podsAfter && speakerRestarts(podsAfter, service) - speakerRestarts(podsBefore, service),
         }))
@@ -89,6 +96,7 @@ export class Experiment {
     } finally {
       fresh.stop()
       open?.close()
+      await Promise.all(harms.map(harm => harm.stop()))
     }
   }
 

@@ -22,6 +22,8 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'power-loss': 'served-crash',
   'server-power-loss': 'served-crash',
   'link-flap': 'served-crash',
+  'long-link-flap': 'served-crash',
+  pauses: 'served', // a node may pause before the previous one has caught up
   'frozen-speaker': 'served-crash',
   'link-loss': 'served-crash',
   'speaker-stall': 'served-crash',
@@ -49,8 +51,13 @@ export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measur
   if (phase.name === 'return') return [...exceeded('served', ours), ...failsBack(ours)]
   if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
   if (ours.protocol === 'bgp') return exceeded('served', ours)
-  const avoided = ours.installation === 'ha' && backendPolicyOf(ours) === 'Cluster' ? AVOIDED[bound] : undefined
+  const avoided = ours.installation === 'ha' ? boundOfAllConnections(bound, ours) : undefined
   return [...exceeded(nodes > 2 ? bound : 'served', ours), ...(avoided ? exceeded(avoided, ours, lengthOf) : [])]
+}
+
+function boundOfAllConnections(bound: string, { isIngress, policy }: Measurement): string | undefined {
+  if (isIngress) return 'behind-ingress'
+  return policy === 'Cluster' ? AVOIDED[bound] : undefined
 }
 
 const lengthOf = ({ fromMs, toMs }: Outage) => toMs - fromMs

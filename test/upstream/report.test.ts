@@ -92,6 +92,12 @@ test('nothing else is tolerated in a link flap', () => {
     assert.equal(failuresOf(result).length, 1)
 })
 
+test('a session or a Pod that only ours loses fails the test', () => {
+  const result = flapOf({ lost: { sessions: 1, Pods: 0 } }, { lost: { sessions: 1, Pods: 2 } })
+  assert.match(failuresOf(result).join(), /^[^:]*: 2 Pods were lost, and 0 of upstream's$/)
+  assert.match(rowsOf(result)[0]!, /lost sessions: 1, lost Pods: 2/)
+})
+
 test('resets when a node returns fail the test if upstream has none', () => {
   const phases = resultOf(KEPT, RESET).phases.map(phase => ({ ...phase, name: 'return' as const }))
   assert.match(failuresOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
@@ -122,7 +128,7 @@ const GUARANTEES: [name: string, where: string, ours: Partial<Measurement>, fail
   ['a failover of 7 s with policy Cluster', 'workers hang', withCluster(failing(7)), /served-hang/],
   ['a dead Pod that `ha` uses for 9 s', 'workers hang', { ...HA, ...withCluster(failing(9, 3)) }, /avoided-hang/],
   ['a dead Pod behind an ingress', 'behind-ingress power-loss', behindIngress(45)],
-  ['the same for 5 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(5) }, /avoided-crash/],
+  ['the same for 8 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(8) }, /ingress allows 7 s/],
   ['one failure while the API server restarts', 'two-nodes api-restart', local(0.1), /undisturbed/],
   ['resets by the default fail-back', 'workers hang return', RESET],
   ['resets with `ha` when the node returns', 'workers hang return', { ...HA, ...RESET }, /5 open connections/],

@@ -60,7 +60,12 @@ export interface Measurement extends Service {
   readonly open?: { readonly reset: number; readonly hung: number }
   /** Of the installation's speakers, if the event counts them. */
   readonly restarts?: number
+  readonly lost?: Losses
 }
+
+/** Sticky sessions that went to another Pod, and healthy Pods that Kubernetes deleted. */
+export type Losses = Readonly<Record<(typeof LOSSES)[number], number>>
+export const LOSSES = ['sessions', 'Pods'] as const
 
 /** An event itself, or the return to normal after it. */
 export interface Phase {
@@ -103,7 +108,7 @@ export function failingSeconds({ outages }: Measurement): number {
 
 /** A way in which ours is worse than upstream, or than it promises. */
 export interface Difference {
-  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | 'guarantee'
+  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | 'lost' | 'guarantee'
   readonly text: string
   /** By how much the outage is longer. */
   readonly extraSeconds?: number
@@ -125,6 +130,10 @@ export function whyWorse(ours: Measurement, upstream: Measurement): Difference[]
       figure: 'restarts',
       text: `speakers restarted ${ours.restarts} times, upstream's ${upstream.restarts} times`,
     })
+  for (const what of LOSSES) {
+    const [own = 0, theirs = 0] = [ours.lost?.[what], upstream.lost?.[what]]
+    if (own > theirs) reasons.push({ figure: 'lost', text: `${own} ${what} were lost, and ${theirs} of upstream's` })
+  }
   return reasons
 }
 

@@ -2,7 +2,7 @@
 import type { ComparedCluster } from './clusters.ts'
 import type { EventName } from './events.ts'
 import { reasonsOf, serviceTitleOf } from './report.ts'
-import { type EventResult, failingSeconds, INSTALLATIONS, type Measurement, type Phase } from './results.ts'
+import { type EventResult, failingSeconds, INSTALLATIONS, LOSSES, type Measurement, type Phase } from './results.ts'
 import { EVENT_TITLES } from './titles.ts'
 
 const HEADER = ['event', 'Service', 'upstream', 'ours by default', 'ours with high availability']
@@ -41,11 +41,12 @@ function serviceRowsOf(phase: Phase, result: EventResult): string[][] {
 }
 
 function cellOf(measurement: Measurement, phase: Phase, result: EventResult): string {
-  const { open, restarts } = measurement
+  const { open, restarts, lost } = measurement
   const parts = [`${Number(failingSeconds(measurement).toFixed(1))} s`]
   if (open?.reset) parts.push('reset')
   if (open?.hung) parts.push('stalled')
   if (restarts) parts.push(`restarts: ${restarts}`)
+  for (const what of LOSSES) if (lost?.[what]) parts.push(`lost ${what}: ${lost[what]}`)
   const text = parts.join(', ')
   return reasonsOf(measurement, phase, result).length > 0 ? `**${text}**` : text
 }

@@ -12,6 +12,8 @@ export const EVENT_TITLES: Readonly<Record<EventName, string>> = {
   'server-power-loss': 'The only server loses power',
   'power-loss-all': 'All nodes lose power for 10 s',
   'link-flap': 'A link is down for 2 s',
+  'long-link-flap': 'A link is down for 3.5 s',
+  pauses: 'Each node pauses for 3 s in turn',
   'link-loss': 'A link stays down',
   'switch-reboot': 'The switch is off for 20 s',
   'router-reboot': 'The router is off for 40 s',

@@ -2,15 +2,16 @@
 import type { Difference, EventResult, Service } from './results.ts'
 
 const MAX_EXTRA_BOOT_SECONDS = 5
+const SHORT_SILENCES = ['link-flap', 'long-link-flap', 'pauses']
 
 export function isTolerated(
   { cluster, event }: EventResult,
   { installation, protocol }: Service,
   { figure, extraSeconds = Infinity }: Difference,
 ): boolean {
-  // While a link is down, no other node can tell a flap from a crash. So a failover that is faster than upstream's also
+  // No other node can tell a flap or a pause from a crash. So a failover that is faster than upstream's also
   // happens in flaps that upstream sits out, and only the privileged node agent can keep their connections.
-  if (event === 'link-flap') return installation === 'default' && protocol === 'layer2' && figure === 'reset'
+  if (SHORT_SILENCES.includes(event)) return installation === 'default' && protocol === 'layer2' && figure === 'reset'
   // Node.js needs more CPU time to start than Go, and a booting node has none to spare.
   if (event === 'power-loss-all') return cluster === 'one-node' && extraSeconds <= MAX_EXTRA_BOOT_SECONDS
   return false

@@ -10,15 +10,14 @@ export interface TraefikOptions {
   readonly ingressClass?: string
   readonly args?: readonly string[]
   readonly env?: readonly object[]
-  /** Files of this machine, by their paths in the container. */
-  readonly files?: Readonly<Record<string, string>>
+  readonly configMaps?: readonly { readonly name: string; readonly mountPath: string }[]
 }
 
 /** Traefik on each node, with its default timeouts. Its Pods have the label `app`, and the port `web`. */
 export function traefikYaml(app: string, options: TraefikOptions = {}): string {
-  const { namespace = 'default', ingressClass = 'traefik', args = [], env } = options
+  const { namespace = 'default', ingressClass = 'traefik', args = [], env, configMaps = [] } = options
   // The program is mounted, because each node would need many seconds to import an image of 270 MB.
-  const files = Object.entries({ '/traefik': TRAEFIK, [LOADER]: LOADER, ...options.files })
+  const files = Object.entries({ '/traefik': TRAEFIK, [LOADER]: LOADER })
   const container = {
     name: 'traefik',
     image: BUSYBOX_IMAGE,
@@ -35,12 +34,18 @@ export function traefikYaml(app: string, options: TraefikOptions = {}): string {
     ports: [{ name: 'web', containerPort: 80 }],
     resources: { requests: { cpu: '100m' } },
     readinessProbe: { httpGet: { path: '/ping', port: 8080 }, periodSeconds: 2, timeoutSeconds: 5 },
-    volumeMounts: files.map(([mountPath], i) => ({ name: `file-${i}`, mountPath, readOnly: true })),
+    volumeMounts: [
+      ...files.map(([mountPath], i) => ({ name: `file-${i}`, mountPath, readOnly: true })),
+      ...configMaps.map(({ name, mountPath }) => ({ name, mountPath })),
+    ],
   }
   const pod = {
     serviceAccountName: app,
     containers: [container],
-    volumes: files.map(([, path], i) => ({ name: `file-${i}`, hostPath: { path, type: 'File' } })),
+    volumes: [
+      ...files.map(([, path], i) => ({ name: `file-${i}`, hostPath: { path, type: 'File' } })),
+      ...configMaps.map(({ name }) => ({ name, configMap: { name } })),
+    ],
   }
   return `
 apiVersion: networking.k8s.io/v1
@@ -93,10 +98,13 @@ interface ApplicationOptions extends Pick<TraefikOptions, 'namespace' | 'ingress
   readonly isExempt?: boolean
 }
 
-/** Web servers, their Service and an Ingress. */
+/** Web servers, their Service and an Ingress. A client that returns its cookie stays with its Pod. */
 export function applicationYaml(app: string, options: ApplicationOptions = {}): string {
   const { namespace = 'default', ingressClass = 'traefik', path = `/${app}`, isExempt } = options
-  const annotations = isExempt ? { 'metallb.io/remove-endpoints': 'false' } : {}
+  const annotations = {
+    'metallb.io/remove-endpoints': isExempt ? 'false' : undefined,
+    'traefik.ingress.kubernetes.io/service.sticky.cookie': 'true',
+  }
   return `${backendServers(app, namespace)}
 apiVersion: v1
 kind: Service
