@@ -3271,13 +3271,6 @@ rules:
   - statefulsets
   verbs:
   - get
-- apiGroups:
-  - metallb.io
-  resources:
-  - servicebgpstatuses
-  verbs:
-  - list
-  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -214,10 +214,7 @@ test('the additions for fast endpoint removal permit its requests in all namespa
   const reading = (...kinds: string[]) => kinds.flatMap(kind => [`list ${kind}`, `watch ${kind}`])
   const forPods = ['get pods', 'patch pods/status', 'get daemonsets', 'get statefulsets']
   const forBackends = [...reading('ingresses', 'httproutes', 'grpcroutes', 'referencegrants'), 'patch endpointslices']
-  assert.deepEqual(
-    new Set(refused('controller')),
-    new Set([...reading('endpointslices', 'servicebgpstatuses'), ...forPods, ...forBackends]),
-  )
+  assert.deepEqual(new Set(refused('controller')), new Set([...reading('endpointslices'), ...forPods, ...forBackends]))
   add('fast-endpoint-removal')
   assert.deepEqual(refused('controller'), forBackends)
   add('remove-backend-endpoints')

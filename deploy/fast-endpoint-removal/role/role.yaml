@@ -32,10 +32,3 @@ rules:
       - statefulsets
     verbs:
       - get
-  - apiGroups:
-      - metallb.io
-    resources:
-      - servicebgpstatuses
-    verbs:
-      - list
-      - watch

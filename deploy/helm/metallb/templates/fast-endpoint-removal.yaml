@@ -9,9 +9,8 @@ rules:
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
   - { apiGroups: [''], resources: [pods], verbs: [get] }
   - { apiGroups: [''], resources: [pods/status], verbs: [patch] }
-  # It leaves a Pod alone that a rollout could delete, or whose Service no other node announces.
+  # It leaves a Pod alone that a rollout could delete.
   - { apiGroups: [apps], resources: [daemonsets, statefulsets], verbs: [get] }
-  - { apiGroups: [metallb.io], resources: [servicebgpstatuses], verbs: [list, watch] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
