@@ -48,6 +48,7 @@ const speakerView = fields({
         failingPorts: z.array(count),
         drainCordoned: flag,
         portless: z.optional(z.literal(true)),
+        runsKubeProxy: z.optional(z.literal(true)),
         downPeers: z.optional(texts),
         ignoresLinkPrefix: z.optional(z.literal(true)),
         ignoresStatusRecords: z.optional(z.literal(true)),

@@ -20,6 +20,8 @@ export interface NodeReport {
   readonly failingPorts: readonly number[]
   /** It serves without kube-proxy's health port, as with Cilium. */
   readonly portless?: true
+  /** It passes the check with kube-proxy itself, and not with a CNI on that port. Absent up to 0.4.0. */
+  readonly runsKubeProxy?: true
   /** The `peerTag` of each of its BGPPeers that has no session. Absent if there is none, and in 0.1.0. */
   readonly downPeers?: readonly string[]
   /** Its speaker has `--drain-cordoned`. */
@@ -71,7 +73,7 @@ export function reportsSessions(report: NodeReport | undefined): boolean {
   return report !== undefined && !report.ignoresStatusRecords
 }
 
-export function passesCheck(report: NodeReport | undefined): boolean {
+export function passesCheck(report: Pick<NodeReport, 'forwarding'> | undefined): boolean {
   return report?.forwarding === 'confirmed' || report?.forwarding === 'assumed'
 }
 

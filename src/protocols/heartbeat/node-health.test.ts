@@ -22,6 +22,7 @@ const CASES: [entries: string, report: Partial<NodeReport>][] = [
   [':confirmed :prefix', { ignoresStatusRecords: true }],
   [':31000 :assumed :cordon :prefix :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
   [':!tor :confirmed :portless :prefix :rec', { portless: true, downPeers: ['tor'] }],
+  [':confirmed :prefix :proxy :rec', { runsKubeProxy: true }],
   [':=0 :confirmed :prefix :rec', { subnets: [] }],
   [':@0 :confirmed :prefix :rec', { addresses: [] }],
   [':@0+1c0000210 :confirmed :prefix :rec', { addresses: ['192.0.2.16'] }],

@@ -12,6 +12,7 @@ import { decodeAddresses, decodeSubnets, encodeAddresses, encodeSubnets } from '
 
 const CORDON = ':cordon'
 const PORTLESS = ':portless'
+const KUBE_PROXY = ':proxy'
 /** Followed by the tag of a BGPPeer. */
 const PEER_DOWN = ':!'
 /** Every speaker that announces addresses with a prefix from a link says so. */
@@ -54,6 +55,7 @@ function encodeReport(report: NodeReport): string[] {
   if (!report.ignoresStatusRecords) entries.push(STATUS_RECORDS)
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
+  if (report.runsKubeProxy) entries.push(KUBE_PROXY)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
   for (const port of report.failingPorts) entries.push(`:${port}`)
   return entries
@@ -70,6 +72,7 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     failingPorts: entries.filter(entry => FAILING_PORT.test(entry)).map(entry => Number(entry.slice(1))),
     drainCordoned: entries.includes(CORDON),
     ...(entries.includes(PORTLESS) && { portless: true }),
+    ...(entries.includes(KUBE_PROXY) && { runsKubeProxy: true }),
     ...(downPeers.length > 0 && { downPeers }),
     ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
     ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),

@@ -76,17 +76,19 @@ export class DataPlaneDetector implements Task, DataPlaneSource {
     return this.#listeners.add(listener)
   }
 
-  /** A caller that has just queried the health port passes the result. */
-  async refresh(health?: HttpResult): Promise<void> {
+  /** Returns whether kube-proxy itself answers. A caller that has just queried the health port passes the result. */
+  async refresh(health?: HttpResult): Promise<boolean> {
     const { hasInterface, netfilter, clock } = this.#options
     const cni = findCni(hasInterface)
-    if (await this.#doesKubeProxyAnswer(cni, health)) {
+    const doesAnswer = await this.#doesKubeProxyAnswer(cni, health)
+    if (doesAnswer) {
       this.#answer = { atMs: clock.monotonic(), cni }
       // The agent's own connection to the API server's cluster IP is one, so an idle node has it too.
       if (cni && (await netfilter?.hasTranslatedConnection())) this.#dnatSeenMs = clock.monotonic()
     }
     this.#schedule()
     this.#listeners.notify()
+    return doesAnswer
   }
 
   /** CNIs that replace kube-proxy serve its health port too, but not `/proxyMode` on its metrics port. */

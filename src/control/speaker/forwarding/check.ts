@@ -52,6 +52,8 @@ export class ForwardingCheck implements Task {
   #verdict: Verdict
   /** Since when the health port passes and the metrics cannot be read. */
   #unreadableSinceMs: number | undefined
+  /** Whether kube-proxy itself has answered the last check that passed. */
+  #wasKubeProxy = false
   #reportCount = 0
   #wasIsolated = false
   #firstCheck: Promise<void> = Promise.resolve()
@@ -145,12 +147,13 @@ export class ForwardingCheck implements Task {
     const isIsolated = this.#isIsolated()
     const startMs = clock.monotonic()
     const health = await get(target, '/healthz')
-    await dataPlane.refresh(health)
+    const isKubeProxy = await dataPlane.refresh(health)
     const unhealthy = await healthProblem(async () => health, target)
     if (unhealthy !== undefined) this.#unreadableSinceMs = undefined
     const ofKubeProxy = unhealthy ?? (await this.#syncProblem(target))
     const problem = ofKubeProxy ?? (await this.#options.passingProblem?.())
     if (this.#isStopped) return
+    if (problem === undefined) this.#wasKubeProxy = isKubeProxy
     const failure = isRefused(health) ? 'closed' : 'fails'
     this.#judge(problem, ofKubeProxy === undefined ? 'healthy' : failure)
     if (problem === undefined) this.#wasIsolated = isIsolated || this.#isIsolated()
@@ -227,6 +230,7 @@ export class ForwardingCheck implements Task {
       failingPorts: this.#serviceChecks.failingPorts,
       drainCordoned,
       ...(this.#verdict.isPortless && { portless: true }),
+      ...(this.#wasKubeProxy && passesCheck(this.#verdict) && { runsKubeProxy: true }),
       ...(downPeers.length > 0 && { downPeers }),
     })
     this.#pollSessions()
