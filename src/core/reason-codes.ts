@@ -95,6 +95,7 @@ export type AnnouncementCode =
   | 'notLoadBalancer'
   | 'notOwner'
   | 'otherLoadBalancerClass'
+  | 'ownNodeCannotAnnounce'
   | 'owner'
   | 'serviceDeleted'
   | 'sharedIPWithServiceSelector'

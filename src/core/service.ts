@@ -106,7 +106,7 @@ export interface Node {
   readonly labels: Labels
   /** The condition NetworkUnavailable is True. */
   readonly networkUnavailable: boolean
-  /** The condition Ready is True. Not used in elections. */
+  /** The condition Ready is True. It does not change who is elected. */
   readonly ready: boolean
   /** `spec.unschedulable`. */
   readonly unschedulable: boolean

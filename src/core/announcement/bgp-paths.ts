@@ -4,6 +4,7 @@ import { selects } from '../labels.ts'
 import { memoizedByName } from '../memoized.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { nodeAddressesIn } from './node-addresses.ts'
 import { isPeerDown, reportsSessions } from './node-report.ts'
 
 export class BgpPaths {
@@ -41,11 +42,10 @@ export class BgpPaths {
     const peers = peersOf(node, this.#state).filter(({ name }) =>
       ads.some(ad => ad.peers === 'all' || ad.peers.has(name)),
     )
+    const addresses = this.#admitted.addresses.filter(one => nodeAddressesIn(this.#state).mayAnnounce(node, one))
     return peers.flatMap(peer => {
       const isUp = !isPeerDown(this.#state.reports?.get(node), peer.name)
-      return this.#admitted.addresses.flatMap(({ family }) =>
-        familiesOf(peer).includes(family) ? { peer, family, isUp } : [],
-      )
+      return addresses.flatMap(({ family }) => (familiesOf(peer).includes(family) ? { peer, family, isUp } : []))
     })
   }
 }

@@ -11,10 +11,11 @@ import { SharedRoutes } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
 import { leastPreferred } from './drain.ts'
-import { objections } from './eligibility.ts'
+import { nodeReasons, objections } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { type AdvertisedPrefix, routeWarnings } from './route-warnings.ts'
 import { isExclusion, skippedByLabel } from './skipped.ts'
+import { whyAllWithheld, withheldBy } from './withheld.ts'
 
 /** A prefix that one advertisement makes of one address. */
 export interface ServiceRoute extends AdvertisedPrefix {
@@ -51,17 +52,20 @@ export function decideBgp(
   shared = new SharedRoutes(node, state),
 ): BgpDecision {
   const ofPool = (state.config.bgp?.advertisements ?? []).filter(({ pools }) => pools.has(admitted.pool.name))
-  const ofNode = ofPool.filter(({ nodes }) => nodes.has(node))
   const matches = ({ serviceSelectors }: BgpAdvertisement) => selects(serviceSelectors, admitted.service.labels)
-  const ads = ofNode.filter(matches)
   const everywhere = ofPool.filter(matches)
-  const [first, ...others] = reasonsAgainst(admitted, node, state, ofNode, ads)
+  const against = (name: string) =>
+    reasonsAgainst(admitted, name, state, selecting(name, ofPool), selecting(name, everywhere))
+  const [first, ...others] = against(node)
   if (first !== undefined) {
     const isOnlyExcluded = [first, ...others].every(isExclusion)
     const reasons = () => [first, ...others, ...(isOnlyExcluded ? skipped(node, everywhere, state) : [])] as const
     const dependsOn = isOnlyExcluded ? anyOf(notExcluded(everywhere, state)) : INDEPENDENT
     return refusal(first.code, reasons, dependsOn, everywhere.length === 0 ? 'notAdvertised' : first.code)
   }
+  const withheld = withheldBy(node, admitted, state, ownNode => [...against(ownNode), ...nodeReasons(ownNode, state)])
+  const veto = whyAllWithheld(withheld, admitted)
+  if (veto !== undefined) return refusal(veto.code, () => [veto], 'all')
   const { withdrawn, lowered, warnings, dependsOn } = bgpPreference(
     admitted,
     node,
@@ -72,17 +76,25 @@ export function decideBgp(
   if (withdrawn !== undefined) return refusal(withdrawn[0].code, () => withdrawn, dependsOn)
   const behind = endpointsBehind(admitted, node, state)
   const copies = weighsByCopies(admitted, state)
-  const made = admitted.addresses.flatMap(address => ads.map(ad => routeOf(address, ad, behind, copies)))
+  const ads = selecting(node, everywhere)
+  const unannounced = [...withheld.values()].filter(({ code }) => code === 'ownNodeCannotAnnounce')
+  const made = admitted.addresses
+    .filter(address => !withheld.has(address))
+    .flatMap(address => ads.map(ad => routeOf(address, ad, behind, copies)))
   const routes = lowered.length === 0 ? made : made.map(leastPreferred)
   return {
     announces: true,
     code: 'owner',
     cause: () => 'owner',
-    reasons: () => [announces(routes), ...lowered],
+    reasons: () => [announces(routes), ...lowered, ...withheld.values()],
     routes,
-    warnings: [...warnings, ...routeWarnings(admitted, routes, state.config.bgp?.peers ?? [])],
-    dependsOn,
+    warnings: [...warnings, ...unannounced, ...routeWarnings(admitted, routes, state.config.bgp?.peers ?? [])],
+    dependsOn: withheld.size > 0 ? 'all' : dependsOn,
   }
+}
+
+function selecting(node: string, ads: readonly BgpAdvertisement[]): BgpAdvertisement[] {
+  return ads.filter(({ nodes }) => nodes.has(node))
 }
 
 function refusal(code: ReasonCode, reasons: BgpDecision['reasons'], dependsOn: Dependency, cause = code): BgpDecision {

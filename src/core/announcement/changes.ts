@@ -68,24 +68,31 @@ const clusterWideText = memoized((state: ClusterState): string =>
     ignoresSubnets: subnetsIn(state).limitation !== undefined,
     ignoresRecordedOwners: subnetsIn(state).hasOlderSpeakers,
     ignoresStatusRecords: ignoresStatusRecords(state),
-    nodeAddresses:
-      nodeAddressesIn(state).limitation === undefined ? [...nodeAddressesIn(state).nodesByAddress].sort() : [],
+    nodeAddresses: nodeAddressesText(state),
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     minorities: state.minorities,
     peers: peersText(state.config),
   }),
 )
 
+function nodeAddressesText(state: ClusterState): string {
+  const { nodesByAddress, livingNodes, limitation } = nodeAddressesIn(state)
+  if (nodesByAddress.size === 0) return ''
+  return canonicalText([[...nodesByAddress].sort(), [...livingNodes].sort(), limitation === undefined])
+}
+
 const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, advertisements: undefined }))
 
 /**
- * A Node without a speaker matters only to an excluded node, which warns if all Nodes are excluded, and to
- * the fallback of a `SharedRoute`.
+ * A Node without a speaker matters only to an excluded node, which warns if all Nodes are excluded, to the fallback
+ * of a `SharedRoute`, and to the Services on its own addresses.
  */
-function competitorsOf(node: string, { config, nodes, members, absentSpeakers }: ClusterState): string[] {
+function competitorsOf(node: string, state: ClusterState): string[] {
+  const { config, nodes, members, absentSpeakers } = state
   const isExcluded = nodes.get(node)?.labels[EXCLUDE_LABEL] !== undefined
   const objects = members === undefined || isExcluded || mayShareRoutes(config) ? nodes.keys() : []
-  return [...objects, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
+  const withAddresses = nodeAddressesIn(state).livingNodes.values()
+  return [...objects, ...withAddresses, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
 }
 
 /** One such candidate makes all speakers elect without regard to interfaces. */

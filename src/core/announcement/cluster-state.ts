@@ -17,6 +17,8 @@ export interface ClusterState {
   readonly members: ReadonlySet<string> | undefined
   /** Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. */
   readonly absentSpeakers?: ReadonlyMap<string, number>
+  /** Former members whose speaker and kernel have been silent for longer than a pause. */
+  readonly lostNodes?: ReadonlySet<string>
   /** This speaker started together with all others, so none has answered for it meanwhile. */
   readonly isColdStart?: boolean
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */

@@ -28,6 +28,7 @@ export interface Balance {
 }
 
 const UNTIL_BETTER = 'while no candidate is better (--no-fail-back)'
+const NOT_PREFERRED: Reason = { code: 'electionLost', message: 'the speakers elect another node' }
 
 /** Upstream's word for why the node does not announce. */
 export function refusalCode({ hasEndpoints, conflict, ads }: Eligibility, node: string): ReasonCode {
@@ -56,6 +57,16 @@ export function reasonsAgainst(
 export function causeAgainst(eligibility: Eligibility, node: string, state: ClusterState): ReasonCode | undefined {
   if (eligibility.ads.length === 0) return 'notAdvertised'
   return objectionsTo(eligibility, node, state)[0]?.code
+}
+
+/** Why a node that has one of the Service's addresses is not elected. */
+export function reasonsAgainstOwnNode(
+  eligibility: Eligibility,
+  node: string,
+  state: ClusterState,
+  passedOver: Reason = NOT_PREFERRED,
+): Reason[] {
+  return eligibility.candidates.has(node) ? [passedOver] : objectionsTo(eligibility, node, state)
 }
 
 /** Why the node is no candidate. */

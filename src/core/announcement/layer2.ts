@@ -25,10 +25,19 @@ import {
   selectedInterfaces,
 } from './eligibility.ts'
 import { Layer2Candidates } from './layer2-candidates.ts'
-import { type Balance, causeAgainst, type ElectionResult, owns, reasonsAgainst, refusalCode } from './layer2-reasons.ts'
+import {
+  type Balance,
+  causeAgainst,
+  type ElectionResult,
+  owns,
+  reasonsAgainst,
+  reasonsAgainstOwnNode,
+  refusalCode,
+} from './layer2-reasons.ts'
 import { inMinority } from './majority.ts'
 import type { Choice } from './preferences.ts'
 import { needsCommonNode, sharersOf, whyLeftOut } from './sharing.ts'
+import { NONE_WITHHELD, type Withheld, whyAllWithheld, withheldBy } from './withheld.ts'
 
 export interface Layer2Decision {
   readonly announces: boolean
@@ -53,8 +62,14 @@ export interface Layer2Decision {
   readonly dependsOn: Dependency
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
+  readonly withheld: Withheld
   /** Interfaces that the advertisements select on this node; meaningless if it is no candidate. */
   readonly interfaces: ReadonlySet<string> | 'all'
+}
+
+interface Owner extends Pick<Layer2Decision, 'interfaces' | 'withheld'> {
+  readonly node: string
+  readonly reasons: Reason[]
 }
 
 interface GroupElection extends Election, Choice {
@@ -106,18 +121,27 @@ export class Layer2Planner {
       passedOver && needsCommonNode(election.announceable) ? whyLeftOut(eligibility, election.candidates) : undefined
     // A node in a minority says that it is held, so that the others pass it over.
     const minority = wins || passedOver?.code === 'heldDown' ? this.#state.minorities?.get(node) : undefined
-    const announces = wins && minority === undefined
+    const withheld = this.#withheldBy(node, admitted, election)
+    const allWithheld = wins ? whyAllWithheld(withheld, admitted) : undefined
+    const veto = minority ? inMinority(node, minority) : allWithheld
+    const announces = wins && veto === undefined
+    // Neither a prepared takeover nor one of unanswered addresses may include the address of another node.
+    const mayTakeOver = withheld.size === 0
+    const dependency = eligibility.candidates.has(node)
+      ? this.#dependencyOfCandidate(node, election, better)
+      : dependencyOfNonCandidate(node, eligibility, this.#state)
     return {
       announces,
-      code: announces ? 'owner' : minority ? 'minorityPartition' : refusalCode(eligibility, node),
+      code: announces ? 'owner' : (veto?.code ?? refusalCode(eligibility, node)),
       reasons: () => {
-        if (minority !== undefined) return [inMinority(node, minority)]
+        if (veto !== undefined) return [veto]
         const resultOf = () => this.#resultOf(election)
         if (announces)
           return [
             owns(resultOf()),
             ...this.#candidates.objectionsTo(node, election.announceable),
             ...this.#candidates.nodeAddressReasons(node, election.announceable),
+            ...withheld.values(),
           ]
         return reasonsAgainst(
           eligibility,
@@ -128,17 +152,16 @@ export class Layer2Planner {
         )
       },
       cause: () => {
-        if (minority !== undefined) return 'minorityPartition'
+        if (veto !== undefined) return veto.code
         return causeAgainst(eligibility, node, this.#state) ?? (leftOut ?? passedOver)?.code ?? 'electionLost'
       },
-      standbyFor: better?.length === 1 ? better[0] : undefined,
+      standbyFor: mayTakeOver && better?.length === 1 ? better[0] : undefined,
       hasRecord: election.recordedOwner !== undefined,
-      losesElection: !wins && election.candidates.has(node) && !this.#state.minorities?.has(node),
+      losesElection: mayTakeOver && !wins && election.candidates.has(node) && !this.#state.minorities?.has(node),
       winsWithoutRecord: !wins && this.#winsWithoutRecord(node, election, better),
       hasOwner: election.candidates.size > 0,
-      dependsOn: eligibility.candidates.has(node)
-        ? this.#dependencyOfCandidate(node, election, better)
-        : dependencyOfNonCandidate(node, eligibility, this.#state),
+      dependsOn: withheld.size > 0 ? 'all' : dependency,
+      withheld,
       warnings: announces ? this.#candidates.warningsFor(node, election.announceable) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }
@@ -148,21 +171,22 @@ export class Layer2Planner {
   orderOf(admitted: Admitted): readonly string[] {
     const election = this.#election(this.#eligibilityOf(admitted))
     this.#moveOnTo(election)
-    return this.#resultOf(election).order
+    const { order } = this.#resultOf(election)
+    const [winner] = order
+    return winner && whyAllWithheld(this.#withheldBy(winner, admitted, election), admitted) ? [] : order
   }
 
   /** Undefined if no node announces the Service. It has `reasons` if a node has one of the addresses. */
-  ownerOf(
-    admitted: Admitted,
-    winners: Winners,
-  ): { node: string; interfaces: Layer2Decision['interfaces']; reasons: Reason[] } | undefined {
+  ownerOf(admitted: Admitted, winners: Winners): Owner | undefined {
     const eligibility = this.#eligibilityOf(admitted)
     const election = this.#election(eligibility)
     this.#moveOnTo(election)
     const node = this.#state.options.balanced ? this.#placedOwner(election) : winners.of(election)
     if (node === undefined || !eligibility.candidates.has(node)) return undefined
-    const reasons = this.#candidates.nodeAddressReasons(node, election.announceable)
-    return { node, interfaces: selectedInterfaces(eligibility.ads, node), reasons }
+    const withheld = this.#withheldBy(node, admitted, election)
+    if (whyAllWithheld(withheld, admitted)) return undefined
+    const reasons = [...this.#candidates.nodeAddressReasons(node, election.announceable), ...withheld.values()]
+    return { node, interfaces: selectedInterfaces(eligibility.ads, node), withheld, reasons }
   }
 
   /** Sum of the preferences of all matching advertisements for a node. */
@@ -179,6 +203,13 @@ export class Layer2Planner {
     if (previous === election || previous?.services.length !== 1) return
     this.#eligibilities.delete(previous.services[0]!)
     this.#elections.delete(previous.services[0]!)
+  }
+
+  #withheldBy(node: string, admitted: Admitted, { candidates, passedOver }: GroupElection): Withheld {
+    if (!candidates.has(node)) return NONE_WITHHELD
+    return withheldBy(node, admitted, this.#state, ownNode =>
+      reasonsAgainstOwnNode(this.#eligibilityOf(admitted), ownNode, this.#state, passedOver.get(ownNode)),
+    )
   }
 
   #rankOf(node: string, election: GroupElection): Rank {

@@ -24,6 +24,8 @@ export class NodeAddresses {
   readonly limitation: string | undefined
   /** For each address of a pool that nodes have: these nodes, sorted. */
   readonly nodesByAddress = new Map<string, readonly string[]>()
+  /** For each address of a pool that the Node objects of living nodes list: the first of these nodes by name. */
+  readonly livingNodes = new Map<string, string>()
 
   constructor(state: ClusterState) {
     const older = [...(state.reports ?? [])].flatMap(([node, { addresses }]) => (addresses === undefined ? node : []))
@@ -35,6 +37,20 @@ export class NodeAddresses {
     )
     for (const [ip, owners] of groupBy([...inStatus, ...reportedIn(state)], ({ address }) => formatAddress(address)))
       this.nodesByAddress.set(ip, [...new Set(owners.map(({ node }) => node))].sort())
+    const ofLiving = inStatus.filter(({ node }) => lives(state.nodes.get(node)!, state))
+    for (const [ip, owners] of groupBy(ofLiving, ({ address }) => formatAddress(address)))
+      this.livingNodes.set(ip, owners.map(({ node }) => node).sort()[0]!)
+  }
+
+  /** The living node whose Node object lists the address. Undefined if `node` has the address too. */
+  otherNodeWith(address: Address, node: string): string | undefined {
+    if (this.livingNodes.size === 0) return undefined
+    const ip = formatAddress(address)
+    return this.nodesByAddress.get(ip)?.includes(node) ? undefined : this.livingNodes.get(ip)
+  }
+
+  mayAnnounce(node: string, address: Address): boolean {
+    return this.otherNodeWith(address, node) === undefined
   }
 
   /** In the order of the addresses: if they are on different nodes, the first one decides. */
@@ -46,7 +62,8 @@ export class NodeAddresses {
 
   /** Says that the owner has one of the addresses, or why it announces the address of another node. */
   reasonsFor(owner: string, addresses: readonly Address[], limitation = this.limitation): Reason[] {
-    return this.#among(addresses).map(({ ip, nodes, reason }) => {
+    const announced = addresses.filter(address => this.mayAnnounce(owner, address))
+    return this.#among(announced).map(({ ip, nodes, reason }) => {
       if (nodes.includes(owner)) return reason
       const why = limitation ?? 'that node cannot'
       return { ...reason, message: `${belongsTo(ip, nodes)}; node ${owner} announces it, because ${why}` }
@@ -62,6 +79,11 @@ export class NodeAddresses {
       return { ip, nodes, reason }
     })
   }
+}
+
+/** A node can live without a speaker. Its Node object tells, but stays ready for most of a minute after a crash. */
+function lives({ name, ready, shutDown }: Node, { members, lostNodes }: ClusterState): boolean {
+  return members?.has(name) || (ready && !shutDown && !lostNodes?.has(name))
 }
 
 /** A floating address, or that of a second interface, is in no Node's status. */

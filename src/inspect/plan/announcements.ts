@@ -67,15 +67,17 @@ export function planLayer2(admitted: Admitted, state: ClusterState, planner: Lay
   const owner = planner.ownerOf(admitted, winners)
   if (owner === undefined) return NOTHING_PLANNED
   const drained = drainOf(owner.node, state) !== undefined
-  const announcements = admitted.addresses.map(
-    (address): PlannedAnnouncement => ({
-      protocol: 'layer2',
-      nodes: [owner.node],
-      address: formatAddress(address),
-      interfaces: owner.interfaces === 'all' ? 'all' : [...owner.interfaces].sort(),
-      ...(drained && { drained }),
-    }),
-  )
+  const announcements = admitted.addresses
+    .filter(address => !owner.withheld.has(address))
+    .map(
+      (address): PlannedAnnouncement => ({
+        protocol: 'layer2',
+        nodes: [owner.node],
+        address: formatAddress(address),
+        interfaces: owner.interfaces === 'all' ? 'all' : [...owner.interfaces].sort(),
+        ...(drained && { drained }),
+      }),
+    )
   return { announcements, warnings: owner.reasons }
 }
 

@@ -3,6 +3,7 @@ import {
   type ClusterState,
   drainReason,
   localSharersOf,
+  nodeAddressesIn,
   objections,
   servingEndpoints,
 } from '../../core/announcement/index.ts'
@@ -34,11 +35,13 @@ export function nodeGroupsFor(admitted: Admitted, state: ClusterState): NodeGrou
   return nodeGroups(state).flatMap(nodes => [...groupBy(nodes, node => (withEndpoint.has(node) ? node : '')).values()])
 }
 
-function traitsOf(name: string, { config, nodes, members, options }: ClusterState): string {
+function traitsOf(name: string, state: ClusterState): string {
+  const { config, nodes, members, options } = state
   const node = nodes.get(name)
   const { advertisements = [], peers = [] } = config.bgp ?? {}
   return JSON.stringify([
     members?.has(name),
+    [...nodeAddressesIn(state).nodesByAddress].flatMap(([ip, owners]) => (owners.includes(name) ? ip : [])),
     node && objections(node, options).map(({ code }) => code),
     drainReason(node, options)?.code,
     [...config.l2Advertisements, ...advertisements].map(ad => ad.nodes.has(name)),

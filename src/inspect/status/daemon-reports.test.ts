@@ -234,3 +234,16 @@ test('a Service that is still announced from a deleted pool is a warning', async
   const waiting = { ...web, status: { loadBalancer: { ingress: [{ ip: '10.0.0.1' }] }, conditions } }
   assert.deepEqual(await findingsIn(clusterWith([waiting])), ['warn waitingForPool default/web'])
 })
+
+test("a dual-stack Service fails with the reason if one address is a node's, which cannot announce it", async () => {
+  const addresses = [{ type: 'InternalIP', address: '2001:db8::2' }]
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }, { ip: '2001:db8::2' }] } }
+  const live = clusterWith([
+    pool('lan', ['192.0.2.0/24', '2001:db8::2/128']),
+    object('v1', 'Node', { name: 'n2' }, { status: { addresses } }),
+    { ...service('web', undefined, { externalTrafficPolicy: 'Local' }), status } as KubeObject,
+  ])
+  const failures = (await statusIn(live)).problems.filter(({ status }) => status === 'fail')
+  assert.equal(failures.length, 1)
+  assert.match(failures[0]!.summary, /^only node n2 may announce its own address 2001:db8::2, .*no endpoint on node n2/)
+})

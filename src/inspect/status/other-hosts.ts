@@ -1,24 +1,28 @@
 /** Addresses of Services that belong to hosts too, as speakers report in their ConfigurationStates. */
-import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } from '../../api/index.ts'
+import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL } from '../../api/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
 import { groupBy } from '../../core/sets.ts'
 import { whyDown } from '../explain/index.ts'
 import { type Cluster, interfaceAddresses } from '../source/index.ts'
+import { listedAddresses } from './own-addresses.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
 
 type Claim = Pick<Found, 'status' | 'code' | 'summary' | 'fix'>
 
 export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]): Found[] {
-  const [hosts, conflicts] = [hostsIn(cluster), conflictsIn(cluster)]
+  const listed = listedAddresses(cluster)
+  const [hosts, conflicts] = [hostsIn(cluster, listed), conflictsIn(cluster)]
   const [kernels, interim] = [answeringKernels(cluster), withInterimOwner(cluster)]
   return services.flatMap(({ id, addresses, layer2 }) =>
     addresses.flatMap((ip): Found[] => {
       // A dead node cannot withdraw its report, so only that of an owner counts.
       const reported = conflicts.size === 0 ? [] : layer2.map(node => conflicts.get(`${labelValue(node)} ${ip}`))
-      const second = interim.has(id) ? undefined : secondNode(ip, layer2, kernels.get(ip))
+      // The owner of a dual-stack Service announces only the address that is not another node's.
+      const isWithheld = addresses.length > 1 && listed.has(ip)
+      const second = interim.has(id) || isWithheld ? undefined : secondNode(ip, layer2, kernels.get(ip))
       const claims = [hosts.get(ip), ...reported, second].filter(claim => claim !== undefined)
       const claim = claims.find(({ status }) => status === 'fail') ?? claims[0]
       if (claim === undefined) return []
@@ -32,7 +36,7 @@ export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]):
  * By address. People request a Node's own address on purpose. A further one on an interface is only a warning, because
  * some providers want their floating addresses there.
  */
-function hostsIn({ configurationStates = [], snapshot: { nodes = [] } }: Cluster): Map<string, Claim> {
+function hostsIn({ configurationStates = [] }: Cluster, listed: ReadonlySet<string>): Map<string, Claim> {
   const code = 'addressUsedByCluster'
   const hosts = new Map<string, Claim>()
   for (const state of configurationStates.filter(isSpeakerState)) {
@@ -46,7 +50,7 @@ function hostsIn({ configurationStates = [], snapshot: { nodes = [] } }: Cluster
     for (const ip of gateways.map(formatAddress))
       hosts.set(ip, { status: 'fail', code, summary: `the Service has ${ip}, the address of a node's gateway` })
   }
-  for (const address of nodes.flatMap(node => parseNode(node).addresses)) hosts.delete(formatAddress(address))
+  for (const ip of listed) hosts.delete(ip)
   return hosts
 }
 

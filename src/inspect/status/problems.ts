@@ -20,6 +20,7 @@ import { missingPoolProblems } from './missing-pools.ts'
 import { proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
 import { hostProblems } from './other-hosts.ts'
+import { partlyAnnounced } from './own-addresses.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
 import type { RouterRow, SessionRow } from './routers.ts'
@@ -43,6 +44,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...withoutSessions(rows, observed.cluster),
     ...serviceProblems(observed, rows.services, options),
     ...ownerProblems(rows.services),
+    ...partlyAnnounced(observed.cluster, rows.services, options),
     ...hostProblems(observed.cluster, rows.services),
     ...subnetProblems(observed, rows.services),
     ...missingPoolProblems(observed.cluster, rows.services),

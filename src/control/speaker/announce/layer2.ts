@@ -141,8 +141,10 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   /** An address for which this node does not answer has the reason as its `failure`, for log, event and `explain`. */
   #announcementOf(admitted: Admitted, decision: Layer2Decision, local: readonly LocalInterface[]): Announcement {
-    const { interfaces, warnings } = decision
+    const { interfaces, warnings, withheld } = decision
     const addresses = announceOn(admitted.addresses, interfaces, local, this.#options.node).map(announced => {
+      const failure = withheld.get(announced.address)
+      if (failure !== undefined) return { ...announced, failure }
       const role = this.roleOf(admitted.service.key, decision, announced)
       return answers(role) ? announced : { ...announced, failure: role.reason() }
     })

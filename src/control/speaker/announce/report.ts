@@ -93,6 +93,7 @@ export class Report {
   }
 
   failed(service: Service, protocol: string, { address, reason }: Step & { kind: 'fail' }): void {
+    if (reason.code === 'addressOfNode') return // that node serves it, so nothing has failed
     const { interfaces, localInterfaces } = address
     this.#options.log.warn({
       op: 'SetBalancer',

@@ -15,6 +15,7 @@ import {
   type Change,
   type Counter,
   type ElectionInputs,
+  type FailureDetector,
   type Informer,
   isAlone,
   type Joining,
@@ -28,6 +29,7 @@ import type { ForwardingCheck } from '../forwarding/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 import { Announcements } from './announcements.ts'
 import { EndpointIndex, serviceOf, servicesOf } from './endpoint-index.ts'
+import { LostNodes } from './lost-nodes.ts'
 import { NodeIndex } from './node-index.ts'
 import { Passes, type PassOptions } from './passes.ts'
 import { RecentChanges } from './recent-changes.ts'
@@ -39,7 +41,7 @@ export interface SpeakerOptions extends ReportOptions, PassOptions {
   readonly services: Informer<ServiceResource>
   readonly endpointSlices: Informer<EndpointSliceResource>
   readonly nodes: Informer<NodeResource>
-  readonly membership: ElectionInputs & Joining
+  readonly membership: ElectionInputs & FailureDetector & Joining
   readonly lifecycle: Lifecycle
   /** Absent if the node is not checked. It must have been started before. */
   readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
@@ -64,6 +66,7 @@ export class SpeakerController implements Task {
   readonly #endpoints = new EndpointIndex()
   readonly #nodes = new NodeIndex()
   readonly #recentChanges: RecentChanges
+  readonly #lostNodes: LostNodes
   readonly #announcements: Announcements
   readonly #passes: Passes
   readonly #report: Report
@@ -97,6 +100,7 @@ export class SpeakerController implements Task {
       readState: () => this.#state(this.#config!),
     })
     this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
+    this.#lostNodes = new LostNodes(options.membership, clock, () => this.#clusterChanged())
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
       this.#resolveLoaded = resolve
@@ -138,6 +142,7 @@ export class SpeakerController implements Task {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     this.#recentChanges.stop()
     await this.#queue.stop()
+    this.#lostNodes.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
 
@@ -311,6 +316,7 @@ export class SpeakerController implements Task {
       isColdStart: lifecycle.conduct.isColdStart,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
+      lostNodes: this.#lostNodes.read(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
       endpointsOf: service => this.#endpoints.endpointsOf(service),
       recentChanges: service => this.#recentChanges.of(service),

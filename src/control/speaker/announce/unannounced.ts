@@ -9,6 +9,8 @@ export type Outcomes = readonly (readonly [protocol: string, outcome: Announceme
 
 /** Another node was elected. This is normal, and would need a series for nearly every Service on every node. */
 const NORMAL = 'electionLost'
+/** The node could serve the Service, but its address has to be on other nodes, which cannot. */
+const LEFT_OUT: readonly (string | undefined)[] = ['noCommonNode', 'ownNodeCannotAnnounce']
 
 /**
  * The gauge `metallb_speaker_service_not_announced`: at most one series for each Service and protocol. A protocol
@@ -29,8 +31,7 @@ export class Unannounced {
 
   /**
    * Returns a reason for a new event, if any: that labels keep every node from announcing the Service. This may begin
-   * without a change of this node, when another node gets the label. Or that older Services keep its address on
-   * other nodes.
+   * without a change of this node, when another node gets the label. Or one of `LEFT_OUT`.
    */
   show(service: string, outcomes: Outcomes): Reason | undefined {
     const causes = new Map(outcomes.map(([protocol, outcome]) => [protocol, causeOf(outcome)]))
@@ -80,8 +81,8 @@ export class Unannounced {
 
 function leftOut(outcomes: Outcomes, causes: ReadonlyMap<string, string | undefined>): Reason | undefined {
   for (const [protocol, outcome] of outcomes)
-    if (causes.get(protocol) === 'noCommonNode' && 'reasons' in outcome)
-      return outcome.reasons().find(({ code }) => code === 'noCommonNode')
+    if (LEFT_OUT.includes(causes.get(protocol)) && 'reasons' in outcome)
+      return outcome.reasons().find(({ code }) => LEFT_OUT.includes(code))
   return undefined
 }
 

@@ -62,7 +62,9 @@ export function verdictOf(
 }
 
 /** An elected node without a usable interface does not announce. */
-function withFailures(elected: NodeExplanation, failures: readonly Reason[]): NodeExplanation {
+function withFailures(elected: NodeExplanation, all: readonly Reason[]): NodeExplanation {
+  // The decision already explains an address that is another node's, and the node announces the rest.
+  const failures = all.filter(({ code }) => !elected.reasons.some(reason => reason.code === code))
   if (!elected.announces || failures.length === 0) return elected
   return { ...elected, announces: false, interfaces: [], reasons: [...failures, ...elected.reasons] }
 }

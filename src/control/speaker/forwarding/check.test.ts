@@ -268,3 +268,36 @@ test('a port that never answers is given up, but not while kube-proxy is down', 
   passing.add(HEALTH)
   assert.deepEqual((await after(CHECK_INTERVAL_MS + 2000)).failingPorts, [])
 })
+
+const WITH_KUBE_PROXY = {
+  forwarding: 'confirmed',
+  failingPorts: [],
+  drainCordoned: false,
+  runsKubeProxy: true,
+} as const
+
+test('beside Antrea, a node that serves without kube-proxy fails some time after it appears elsewhere', async () => {
+  const { verdictAfter, membership, events, setOther } = await open(new Set(['antrea-gw0']), 'unknown')
+  membership.report(WITH_KUBE_PROXY, 'node-b')
+  assert.equal(await verdictAfter(GRACE_MS), 'unknown')
+  assert.deepEqual([await verdictAfter(GRACE_MS), events], ['failed', ['nodeNotForwarding']])
+  setOther('failed')
+  assert.equal(await verdictAfter(5000), 'failed', 'the other speaker restarts')
+  setOther('confirmed')
+  assert.equal(await verdictAfter(1000), 'unknown', 'the CNI has taken the health port there')
+})
+
+test("a node with Calico in eBPF mode does not fail because of another node's kube-proxy", async () => {
+  const { verdictAfter, membership } = await open(new Set(['bpfin.cali']), 'unknown')
+  membership.report(WITH_KUBE_PROXY, 'node-b')
+  assert.equal(await verdictAfter(3 * GRACE_MS), 'unknown')
+})
+
+test('a node stops reporting kube-proxy when Cilium answers on the health port', async () => {
+  const passing = new Set([HEALTH])
+  const { after } = await open(passing, 'confirmed')
+  assert.equal((await after(0)).runsKubeProxy, true)
+  passing.add('cilium_host')
+  const { forwarding, runsKubeProxy } = await after(CHECK_INTERVAL_MS)
+  assert.deepEqual([forwarding, runsKubeProxy], ['confirmed', undefined])
+})

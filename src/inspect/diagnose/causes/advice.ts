@@ -1,6 +1,6 @@
 /** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
 
-import { COMMON_NODE_FIX } from '../../../core/announcement/index.ts'
+import { COMMON_NODE_FIX, OWN_NODE_FIX } from '../../../core/announcement/index.ts'
 import type { AnnouncementCode, ReasonCode } from '../../../core/reason.ts'
 import { shortList } from '../../../core/words.ts'
 import type { FacingInterface } from '../../../speaker-api/index.ts'
@@ -89,6 +89,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
     'node',
     'give the speakers the same --lb-class as the controller and spec.loadBalancerClass of the Service, or set none',
   ],
+  ownNodeCannotAnnounce: ['node', OWN_NODE_FIX],
   owner: EXPLAIN,
   serviceDeleted: EXPLAIN,
   sharedIPWithServiceSelector: [
