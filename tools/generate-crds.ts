@@ -47,9 +47,9 @@ function pathsOf(schema: Schema, parent: string): string[] {
 }
 
 /** The chart compares them with the CRDs in the cluster. It cannot read the templates of its subcharts. */
-const specs = configurationKinds().map(({ type: { plural, group }, spec }) => [
+const specs = configurationKinds().map(({ type: { plural, group, version, kind }, spec }) => [
   `${plural}.${group}`,
-  { group, fields: pathsOf(spec, 'spec') },
+  { group, version, kind, fields: pathsOf(spec, 'spec') },
 ])
 
 const FOLDERS: Readonly<Record<string, Map<string, string>>> = {

@@ -70,6 +70,7 @@ function flags(specs: FlagSpecs): Schema {
 }
 
 const image = record({
+  registry: orNone(text),
   repository: text,
   tag: orNone(text),
   pullPolicy: oneOf('Always', 'IfNotPresent', 'Never', null),
@@ -180,6 +181,7 @@ const schema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   $comment: 'Written by tools/generate-values-schema.ts; change it there.',
   ...record({
+    global: record({ imageRegistry: orNone(text) }),
     imagePullSecrets,
     ...names,
     highAvailability: flag,

@@ -48,6 +48,7 @@ export const frrStart = (container: string, given?: Values): Effects => ({
 /** The common values of controller, speaker and frr-k8s. `program` is the name of the container. */
 export const workload = (object: string, program: string): Effects => ({
   logLevel: ['warn', `${object} spec.template.spec.containers[${program}].args[]: --log-level=warn`],
+  'image.registry': ['mirror.test', `${object} spec.template.spec.containers[${program}].image: mirror.test/metallb`],
   'image.repository': ['mirror/some', `${object} spec.template.spec.containers[${program}].image: mirror/some:`],
   'image.tag': ['v9', `${object} spec.template.spec.containers[${program}].image: `],
   'image.pullPolicy': ['Never', `${object} spec.template.spec.containers[${program}].imagePullPolicy: Never`],

@@ -55,6 +55,7 @@ export const FRR_K8S_VALUES: Effects = under('frr-k8s', {
     disableCertRotation: [true, `${cleaner}.args[]: --disable-cert-rotation=true`],
     restartOnRotatorSecretRefresh: [true, `${cleaner}.args[]: --restart-on-rotator-secret-refresh=true`],
     ...under('frr', frrStart(`${pod}.containers[frr]`)),
+    'frr.image.registry': ['mirror.test', `${pod}.containers[frr].image: mirror.test/frrouting/frr:`],
     'frr.image.repository': ['mirror/frr', `${pod}.containers[frr].image: mirror/frr:10.6.2`],
     'frr.image.tag': ['9', `${pod}.containers[frr-status].image: quay.io/frrouting/frr:9`],
     'frr.image.pullPolicy': ['Never', `${pod}.containers[reloader].imagePullPolicy: Never`],

@@ -63,6 +63,7 @@ export const METALLB_VALUES: Effects = {
     bfdProfiles: [{ some: {} }, CONFIGURATION],
     communities: [{ some: {} }, CONFIGURATION],
   }),
+  'global.imageRegistry': ['mirror.test', `${speakerPod}.containers[speaker].image: mirror.test/metallb-ts/speaker:`],
   imagePullSecrets: [[{ name: 'key' }], `${speakerPod}.imagePullSecrets[key].name: key`],
   nameOverride: [
     'other',
@@ -144,6 +145,7 @@ export const METALLB_VALUES: Effects = {
     ),
     'frr.enabled': [true, `${speakerPod}.containers[frr].name: frr`, NATIVE],
     ...under('frr', frrStart(`${speakerPod}.containers[frr]`, FRR)),
+    'frr.image.registry': ['mirror.test', `${speakerPod}.containers[frr].image: mirror.test/frrouting/frr:`, FRR],
     'frr.image.repository': ['mirror/frr', `${speakerPod}.containers[frr].image: mirror/frr:10.5.3`, FRR],
     'frr.image.tag': ['9', `${speakerPod}.initContainers[cp-frr-files].image: quay.io/frrouting/frr:9`, FRR],
     'frr.image.pullPolicy': ['Never', `${speakerPod}.containers[reloader].imagePullPolicy: Never`, FRR],

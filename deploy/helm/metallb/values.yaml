@@ -1,5 +1,9 @@
 # The values of upstream's chart, with the same names and meaning, and a few more. Where the defaults differ, a comment says so.
 
+global:
+  # The registry of all images, such as a mirror. It overrides each image.registry. Not in upstream's chart.
+  imageRegistry: ''
+
 imagePullSecrets: []
 nameOverride: ''
 fullnameOverride: ''
@@ -155,6 +159,7 @@ controller:
   # Flags of the controller that have no value of their own here, such as keep-until-replaced: true. Not in upstream's chart.
   flags: {}
   image:
+    registry: # replaces the host of the repository, or is put before one that has none. Not in upstream's chart
     repository: metallb-ts/controller
     tag: # the appVersion of the chart
     pullPolicy:
@@ -221,6 +226,7 @@ speaker:
   gratuitousARPInterval: 0 # seconds between repeated gratuitous ARP and NDP announcements. 0: they are not repeated
   bgpDebounceTimeout: # FRR mode: milliseconds between reloads. Default: 3000
   image:
+    registry:
     repository: metallb-ts/speaker
     tag:
     pullPolicy:
@@ -272,6 +278,7 @@ speaker:
   frr:
     enabled: false
     image:
+      registry:
       repository: quay.io/frrouting/frr
       tag: 10.5.3
       pullPolicy:

@@ -18,9 +18,7 @@
 
 {{/* A line for each field that a stored object uses, and that a CRD which this chart installs lacks. */}}
 {{- define "metallb.droppedFields" -}}
-{{- $installs := dict
-  "metallb.io" .Values.crds.enabled
-  "frrk8s.metallb.io" (and .Values.frrk8s.enabled (get .Values "frr-k8s").crds.enabled) }}
+{{- $installs := include "metallb.installsCrds" . | fromJson }}
 {{- range $name, $ours := .Files.Get "files/fields/specs.yaml" | fromYaml }}
 {{- if get $installs $ours.group }}
 {{- with $crd := (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" $name).spec }}

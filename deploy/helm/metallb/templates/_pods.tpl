@@ -1,14 +1,5 @@
 {{/* What the pods of controller and speakers have in common. All take (list . "speaker"). */}}
 
-{{/* The image of something with a repository and a tag: (list . .Values.speaker.image) */}}
-{{- define "metallb.image" -}}
-{{- $image := last . -}}
-image: {{ printf "%s:%s" $image.repository ($image.tag | default (first .).Chart.AppVersion) | quote }}
-{{- with $image.pullPolicy }}
-imagePullPolicy: {{ . }}
-{{- end }}
-{{- end }}
-
 {{- define "metallb.pod.metadata" -}}
 {{- $root := first . -}}
 {{- $values := get $root.Values (last .) -}}

@@ -5,7 +5,8 @@
 {{- $strategy := .strategy | default (dict "type" "RollingUpdate") }}
 {{- $replicas := .replicas }}
 {{- if kindIs "invalid" $replicas }}
-{{- $replicas = and $.Values.rbac.create (ne .image.repository "quay.io/metallb/controller") | ternary 2 1 }}
+{{- $isUpstream := has "quay.io/metallb/controller" (list .image.repository (include "metallb.repository" (list $ .image))) }}
+{{- $replicas = and $.Values.rbac.create (not $isUpstream) | ternary 2 1 }}
 {{- end }}
 apiVersion: apps/v1
 kind: Deployment

@@ -34,6 +34,7 @@ frrk8s:
   logLevel: info # all, debug, info, warn, error or none
   tolerateMaster: true
   image:
+    registry:
     repository: quay.io/metallb/frr-k8s
     tag: # the appVersion of the chart
     pullPolicy:
@@ -86,6 +87,7 @@ frrk8s:
   restartOnRotatorSecretRefresh: false
   frr:
     image:
+      registry:
       repository: quay.io/frrouting/frr
       tag: 10.6.2
       pullPolicy:

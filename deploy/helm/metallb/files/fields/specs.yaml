@@ -1,6 +1,8 @@
 # Written by tools/generate-crds.ts from src/api; change it there.
 bfdprofiles.metallb.io:
   group: metallb.io
+  version: v1beta1
+  kind: BFDProfile
   fields:
     - spec.detectMultiplier
     - spec.receiveInterval
@@ -11,6 +13,8 @@ bfdprofiles.metallb.io:
     - spec.passiveMode
 bgpadvertisements.metallb.io:
   group: metallb.io
+  version: v1beta1
+  kind: BGPAdvertisement
   fields:
     - spec.aggregationLength
     - spec.aggregationLengthV6
@@ -39,6 +43,8 @@ bgpadvertisements.metallb.io:
     - spec.serviceSelectors.matchLabels
 bgppeers.metallb.io:
   group: metallb.io
+  version: v1beta2
+  kind: BGPPeer
   fields:
     - spec.bfdProfile
     - spec.ebgpMultiHop
@@ -70,12 +76,16 @@ bgppeers.metallb.io:
     - spec.vrf
 communities.metallb.io:
   group: metallb.io
+  version: v1beta1
+  kind: Community
   fields:
     - spec.communities
     - spec.communities.name
     - spec.communities.value
 ipaddresspools.metallb.io:
   group: metallb.io
+  version: v1beta1
+  kind: IPAddressPool
   fields:
     - spec.addresses
     - spec.autoAssign
@@ -97,6 +107,8 @@ ipaddresspools.metallb.io:
     - spec.serviceAllocation.serviceSelectors.matchLabels
 l2advertisements.metallb.io:
   group: metallb.io
+  version: v1beta1
+  kind: L2Advertisement
   fields:
     - spec.interfaces
     - spec.ipAddressPoolSelectors
@@ -128,6 +140,8 @@ l2advertisements.metallb.io:
     - spec.serviceSelectors.matchLabels
 frrconfigurations.frrk8s.metallb.io:
   group: frrk8s.metallb.io
+  version: v1beta1
+  kind: FRRConfiguration
   fields:
     - spec.bgp
     - spec.bgp.bfdProfiles
@@ -216,5 +230,7 @@ frrconfigurations.frrk8s.metallb.io:
     - spec.raw.rawConfig
 frrk8sconfigurations.frrk8s.metallb.io:
   group: frrk8s.metallb.io
+  version: v1beta1
+  kind: FRRK8sConfiguration
   fields:
     - spec.logLevel

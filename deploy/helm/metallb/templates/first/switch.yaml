@@ -1,11 +1,11 @@
-{{- /* Refuses switches from upstream's chart that would go wrong. Helm renders folders first, so no other error hides these. */}}
+{{- /* Refuses switches from upstream's or Bitnami's chart that would go wrong. Helm renders folders first, so no other error hides these. */}}
 
 {{- /* --reuse-values replaces the defaults of this chart by those of the old one, with its images and ports. */}}
 {{- if not (hasKey .Values "returnPath") }}
 {{- fail "--reuse-values also keeps the defaults of upstream's chart. Use --reset-then-reuse-values (Helm 3.14 or newer), which keeps only your own values" }}
 {{- end }}
 
-{{- /* Until 0.15 the default was FRR mode, without frr-k8s. Values that do not name a mode would now mean another one. */}}
+{{- /* Until 0.15 the default was FRR mode, and Bitnami's is native mode. Values that do not name a mode would now mean another one. */}}
 {{- $running := lookup "apps/v1" "DaemonSet" .Release.Namespace (include "metallb.component.fullname" (list . "speaker")) }}
 {{- if and (include "metallb.isBefore016" $running) .Values.speaker.enabled }}
 {{- $old := "native" }}
@@ -25,9 +25,12 @@ To change to %[2]s mode, first switch with that option, and then upgrade again w
 {{- end }}
 {{- end }}
 
-{{- /* Not empty for an object of upstream's charts 0.13 to 0.15. */}}
+{{- /* Not empty for a workload of upstream's charts 0.13 to 0.15, or of Bitnami's, which has other versions and container names. */}}
 {{- define "metallb.isBefore016" -}}
 {{ dig "metadata" "labels" "helm.sh/chart" "" . | regexFind `^metallb-0\.1[345]\.` }}
+{{- range dig "spec" "template" "spec" "containers" list . }}
+{{- if has .name (list "metallb-controller" "metallb-speaker") }}true{{ end }}
+{{- end }}
 {{- end }}
 
 {{- define "metallb.modeOption" -}}

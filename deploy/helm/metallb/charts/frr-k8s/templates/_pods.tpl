@@ -1,7 +1,12 @@
-{{/* (list . .Values.frrk8s.image) */}}
+{{/* A registry takes the place of the repository's host, as in the parent chart: (list . .Values.frrk8s.image) */}}
 {{- define "frrk8s.image" -}}
 {{- $image := last . -}}
-image: {{ printf "%s:%s" $image.repository ($image.tag | default (first .).Chart.AppVersion) | quote }}
+{{- $name := $image.repository }}
+{{- $registry := ((first .).Values.global).imageRegistry | default $image.registry | default "" | trimSuffix "/" }}
+{{- if and $registry (not (hasPrefix (print $registry "/") $name)) }}
+{{- $name = print $registry "/" (regexReplaceAll "^(localhost|[^/]*[.:][^/]*)/" $name "") }}
+{{- end -}}
+image: {{ printf "%s:%s" $name ($image.tag | default (first .).Chart.AppVersion) | quote }}
 {{- with $image.pullPolicy }}
 imagePullPolicy: {{ . }}
 {{- end }}

@@ -1,4 +1,4 @@
 {{- /* helm template prints no notes, so these are comments in its output too. */}}
-{{- range splitList "\n" (include "metallb.misspelt" .) | compact }}
+{{- range splitList "\n" (include "metallb.ignoredValues" .) | compact }}
 # {{ . }}
 {{- end }}

@@ -1,0 +1,25 @@
+{{/* The image of a container: (list . .Values.speaker.image) */}}
+{{- define "metallb.image" -}}
+{{- $image := last . -}}
+image: {{ printf "%s:%s" (include "metallb.repository" .) ($image.tag | default (first .).Chart.AppVersion) | quote }}
+{{- with $image.pullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
+{{- end }}
+
+{{/* Its name without the tag. A registry takes the place of the repository's host, and the global one wins, as in Bitnami's charts. */}}
+{{- define "metallb.repository" -}}
+{{- $image := last . }}
+{{- $name := $image.repository }}
+{{- $registry := ((first .).Values.global).imageRegistry | default $image.registry | default "" | trimSuffix "/" }}
+{{- /* `npm run deploy` imports its images into the nodes under this name. */}}
+{{- $isImported := hasPrefix "metallb.invalid/" $name }}
+{{- if and $registry (not $isImported) (not (hasPrefix (print $registry "/") $name)) }}
+{{- $name = print $registry "/" (regexReplaceAll "^(localhost|[^/]*[.:][^/]*)/" $name "") }}
+{{- /* Values that were copied from Bitnami's chart have the registry docker.io. */}}
+{{- if regexMatch `^([^/]+\.)?docker\.io/metallb-ts/` $name }}
+{{- fail (printf "the image %s would become %s, which does not belong to this project. Set image.registry and global.imageRegistry to your registry, or to null" $image.repository $name) }}
+{{- end }}
+{{- end }}
+{{- $name }}
+{{- end }}
