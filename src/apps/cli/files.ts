@@ -4,7 +4,14 @@ import { join } from 'node:path'
 import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
-import { cutFile, type FileObject, type LongText, objectsOf, usable } from '../../inspect/files/index.ts'
+import {
+  cutFile,
+  type FileObject,
+  type LongText,
+  mayBeValuesFile,
+  objectsOf,
+  usable,
+} from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { InputSize, prepareToParse } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
@@ -21,7 +28,7 @@ export interface Reading {
  * Reads all objects. A directory stands for its .yaml, .yml and .json files, `-` for standard input. @throws
  * UnreadableFile
  */
-export function readFiles(paths: readonly string[]): Reading {
+export function readFiles(paths: readonly string[], { expandsHelm = true } = {}): Reading {
   const size = new InputSize()
   // All are read and cut first, so that input beyond a limit is refused at once.
   const files = paths
@@ -29,13 +36,13 @@ export function readFiles(paths: readonly string[]): Reading {
     .flatMap(filesOf)
     .map(({ file, listed }) => ({ file, listed, text: size.textOf(file) }))
     .map(({ file, listed, text }) => {
-      const isOther = isKustomization(file) || (listed && isNoObject(text))
+      const isOther = isKustomization(file) || (listed && isNoObject(text) && !mayBeValuesFile(file, text))
       return { file, listed, text, cut: isOther ? undefined : cutFile(text, nameOf(file)) }
     })
   prepareToParse(files.map(({ text }) => text))
   const others: string[] = []
   const written = files.flatMap(({ file, listed, text, cut }) => {
-    const found = cut === undefined ? [] : objectsOf(cut, listed)
+    const found = cut === undefined ? [] : objectsOf(cut, { lenient: listed, expandsHelm })
     if (found.length === 0 && text.firstMatch(/\S/)) others.push(file)
     return found
   })

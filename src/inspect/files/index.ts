@@ -1,3 +1,5 @@
+export { mayBeValuesFile } from './helm-sources.ts'
+export { HELM_VALUES, removedEntries } from './helm-values.ts'
 export { MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from './limits.ts'
 export { LongText } from './long-text.ts'
 export { Nesting } from './nesting.ts'

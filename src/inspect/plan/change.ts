@@ -2,6 +2,7 @@
 import type { IPAddressPoolResource, ServiceResource } from '../../api/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
 import { recordsIn } from '../../core/service.ts'
+import { removedEntries } from '../files/index.ts'
 
 /**
  * Replaces objects with those of the change. `$patch: delete` deletes an object. Fields that only the cluster knows
@@ -9,6 +10,7 @@ import { recordsIn } from '../../core/service.ts'
  */
 export function withChange(objects: readonly KubeObject[], change: readonly KubeObject[]): KubeObject[] {
   const result = new Map(objects.map(object => [identityOf(object), object]))
+  for (const object of removedEntries(objects, change)) result.delete(identityOf(object))
   for (const object of change) {
     const id = identityOf(object)
     if ('$patch' in object && object.$patch === 'delete') result.delete(id)

@@ -24,10 +24,12 @@ import { UnreadableFile } from '../../ports/index.ts'
 import { lintCluster, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import {
   type FileObject,
+  HELM_VALUES,
   isServicePatch,
   type Part,
   type Place,
   serviceRefusals,
+  usable,
   withoutRepeats,
 } from '../files/index.ts'
 import { type ClusterObjects, clusterOf, nodeAssumptions, parseSnapshot } from '../source/index.ts'
@@ -71,9 +73,13 @@ export function checkCluster({ objects, unread }: ClusterObjects, options: Check
 /** A wrong path must not count as a valid configuration. @throws UnreadableFile */
 export function requireObjects(written: readonly FileObject[], notes: readonly string[]): void {
   if (written.some(({ object }) => isOurs(object) || isForOperator(object) || isOldConfigMap(object))) return
+  const values = written.filter(({ object }) => object.kind === HELM_VALUES)
+  if (values.some(({ misread }) => misread.length > 0)) return
   const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
   const there = kinds === '' ? 'no Kubernetes objects' : `no MetalLB objects, only ${kinds}`
-  throw new UnreadableFile([`the files contain ${there}, so nothing was checked`, ...notes].join('\n'))
+  throw new UnreadableFile(
+    [`the files contain ${there}, so nothing was checked`, ...notes, ...usable(values).dropped].join('\n'),
+  )
 }
 
 export function check(written: readonly Checked[], options: CheckOptions): Verdict {

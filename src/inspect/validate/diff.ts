@@ -3,7 +3,7 @@
 import { stringify } from 'yaml'
 import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/object.ts'
-import { type FileObject, withoutNulls } from '../files/index.ts'
+import { type FileObject, removedEntries, withoutNulls } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
 import { immutableProblems, orderProblems } from './apply.ts'
 import { type CheckOptions, CLUSTER_SCOPED, check, checkCluster, type PlacedProblem, type Verdict } from './check.ts'
@@ -11,7 +11,7 @@ import { configJson } from './config-json.ts'
 import { lineDiff } from './line-diff.ts'
 
 export interface ObjectChange {
-  readonly action: 'create' | 'change'
+  readonly action: 'create' | 'change' | 'delete'
   readonly kind: string
   readonly namespace: string
   readonly name: string
@@ -33,13 +33,19 @@ export interface Difference {
 export function difference(live: ClusterObjects, files: readonly FileObject[], options: CheckOptions): Difference {
   const current = new Map(live.objects.map(object => [keyOf(object, options.namespace), object]))
   const applied = new Map(files.map(file => [keyOf(file.object, options.namespace), file]))
-  const rest = live.objects.filter(object => !applied.has(keyOf(object, options.namespace)))
+  const removed = removedEntries(
+    live.objects,
+    files.map(({ object }) => object),
+  )
+  const kept = live.objects.filter(object => !removed.includes(object))
+  const rest = kept.filter(object => !applied.has(keyOf(object, options.namespace)))
   const before = checkCluster(live, options)
   const all = [...files, ...rest.map(object => ({ object }))]
   const after = check(all, { ...options, unread: live.unread, stored: live.objects })
   const changes = [...applied].flatMap(
     ([key, { object }]) => changeOf(object, current.get(key), options.namespace) ?? [],
   )
+  changes.push(...removed.map(object => deletionOf(object, options.namespace)))
   const config =
     before.config && after.config ? lineDiff(yaml(configJson(before.config)), yaml(configJson(after.config))) : []
   const changed = new Set(changes.map(({ kind, namespace, name }) => `${kind}/${namespace}/${name}`))
@@ -52,7 +58,7 @@ export function difference(live: ClusterObjects, files: readonly FileObject[], o
     }))
   const refused = after.valid ? steps.flatMap(immutableProblems) : []
   const ours = steps.filter(({ object }) => isOurs(object))
-  const order = before.valid && after.valid ? orderProblems(live.objects, ours, options) : []
+  const order = before.valid && after.valid ? orderProblems(kept, ours, options) : []
   return { before, after: withProblems(after, [...refused, ...order]), refused: refused.length > 0, changes, config }
 }
 
@@ -79,6 +85,11 @@ function changeOf(object: KubeObject, live: KubeObject | undefined, namespace: s
   if (live !== undefined && diff.length === 0) return undefined
   const action = live === undefined ? 'create' : 'change'
   return { action, kind, namespace: metadata.namespace ?? namespace, name: metadata.name, diff }
+}
+
+function deletionOf(object: KubeObject, namespace: string): ObjectChange {
+  const diff = lineDiff(yaml(redacted(normalized(object, namespace), undefined, 'before')), '')
+  return { action: 'delete', kind: object.kind!, namespace, name: object.metadata.name, diff }
 }
 
 type Fields = Record<string, unknown>

@@ -44,7 +44,7 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   const cut = files.filter(({ name }) => name !== BUNDLE_FILE).map(({ name, text }) => cutFile(text, join(path, name)))
   prepareToParse(cut.map(file => file.text))
   // Bundles of builds before 0.1.0 are YAML 1.2: they have labels such as `yes` without quotes.
-  const written = cut.flatMap(file => objectsOf(file, false, '1.2'))
+  const written = cut.flatMap(file => objectsOf(file, { version: '1.2' }))
   return { objects: usableObjects(written), facts }
 }
 

@@ -48,7 +48,9 @@ export const CONVERT: Command<typeof FLAGS> = {
     if (first === undefined) throw new UsageError('no file is given (-f)')
     if (configMap && files.length > 1) throw new UsageError('convert one ConfigMap at a time')
     if (!configMap && values.to === undefined) throw new UsageError('give --to v1beta1 or --to v1beta2')
-    const text = configMap ? convertOld(first, values) : convertPeers(readFiles(files).written, values.to!)
+    const text = configMap
+      ? convertOld(first, values)
+      : convertPeers(readFiles(files, { expandsHelm: false }).written, values.to!)
     if (values.output === undefined || values.output === '-') process.stdout.write(text)
     else writeAtomically(values.output, text)
     return EXIT.ok

@@ -45,7 +45,7 @@ function mayBeSecret({ kind, place }: PlacedProblem): boolean {
 const WIDEST = 160
 
 function excerpt({ text, line, column, length }: NonNullable<PlacedProblem['place']>): string[] {
-  if (text.length > WIDEST) return []
+  if (text === '' || text.length > WIDEST) return []
   const margin = ' '.repeat(String(line).length)
   const before = text.slice(0, column - 1).replace(/[^\t]/g, ' ')
   const pointer = style('^'.repeat(Math.min(length, Math.max(text.length - column + 1, 1))), 'red')
