@@ -31,7 +31,7 @@ export function mayBeValuesFile(file: string, text: LongText): boolean {
   return /(values|metallb)[^/\\]*$/i.test(file) && text.firstMatch(key) !== undefined
 }
 
-/** Undefined if it is not about the chart. With `lenient` it may be a file of another program. @throws UnreadableFile */
+/** Undefined if it is not about the chart. With `lenient` it may be another program's. @throws UnreadableFile */
 export function helmConfigurationIn(document: Parsed, lenient: boolean): HelmConfiguration[] | undefined {
   const { apiVersion, kind, metadata } = fieldsOf(document.value)
   if (kind === undefined) return inValuesFile(document, lenient)
