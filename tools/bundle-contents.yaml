@@ -284,6 +284,7 @@ tools:
   - apps/configmaptocrs
   - apps/console
   - apps/vtysh
+  - control/configure
   - control/controller/link-prefix
   - control/controller/webhooks
   - control/operator
