@@ -2,7 +2,7 @@
 import { apply, kubectl, plan } from '../framework/kubernetes/cluster.ts'
 import { countOldPods, startStuckRollout } from '../framework/kubernetes/stuck-rollout.ts'
 import { StickySessions } from '../framework/traffic/sticky-sessions.ts'
-import { serviceYaml, webServers } from '../framework/workloads/index.ts'
+import { serviceYaml, WEB_CONTAINER, workloadYaml } from '../framework/workloads/index.ts'
 import type { Installation, Losses } from './results.ts'
 
 export interface HarmWatch {
@@ -15,7 +15,9 @@ export async function watchLastingHarm(installation: Installation, address: stri
   const app = `stuck-${installation}`
   const nodes = plan.nodes.length
   const metadata = `annotations: { metallb.io/remove-endpoints: '${installation === 'ha'}' }`
-  await apply(webServers(app) + serviceYaml(app, app, '', metadata).replace('LoadBalancer', 'ClusterIP'))
+  // The nodes have no room for further CPU requests.
+  const servers = workloadYaml('DaemonSet', app, { containers: [{ ...WEB_CONTAINER, resources: {} }] })
+  await apply(servers + serviceYaml(app, app, '', metadata).replace('LoadBalancer', 'ClusterIP'))
   await startStuckRollout('daemonset', app)
   const sessions = await StickySessions.open(address, nodes)
   return {
