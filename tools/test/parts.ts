@@ -84,7 +84,7 @@ const TABLE: readonly Row[] = [
   ['cluster/prefix', 'release', 1.3, 'cluster --cluster prefix'],
   ['cluster/diagnose', 'release', 27.4, 'cluster --cluster diagnose'],
   ['cluster/values', 'release', 4.8, 'cluster --cluster values'],
-  ['cluster/versions', 'release', 9, 'cluster --cluster versions'],
+  ['cluster/versions', 'release', 12, 'cluster --cluster versions'],
   ['cluster/upstream', 'release', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'release', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'release', 2.9, 'cluster --cluster rollout'],
