@@ -16,6 +16,8 @@ const SERVICES = [
   servicePlan(4, 'bgp', 'Local'),
   servicePlan(5, 'bgp', 'Cluster'),
 ]
+/** A slow speaker needs longer than a takeover to decide on these. */
+const MANY_SERVICES = [...SERVICES, ...Array.from({ length: 34 }, (_, i) => servicePlan(SERVICES.length + i))]
 
 /** The guarantees that need a calm time before the incident apply from then on. */
 const BEGIN_MS = boundMs('served')
@@ -34,7 +36,13 @@ interface Setting {
 export type Incident = (setting: Setting) => Omit<ScheduledFault, 'id'>[]
 
 /** Each kind of fault alone, and the pairs of faults that random schedules seldom leave undisturbed. */
-export const INCIDENTS: readonly Incident[] = [...KINDS.map(alone), switchFails, secondOwnerDies, ownerMissesLabel]
+export const INCIDENTS: readonly Incident[] = [
+  ...KINDS.map(alone),
+  switchFails,
+  secondOwnerDies,
+  ownerMissesLabel,
+  slowReunion,
+]
 
 export function oneIncident(
   seed: number,
@@ -54,7 +62,8 @@ export function oneIncident(
     endMs: BEGIN_MS + endMs,
   }))
   const hasHealthPort = !schedule.some(({ kind }) => kind === 'health-port-opens')
-  return { setup: { ...setup, hasHealthPort }, schedule }
+  const services = incident === slowReunion ? MANY_SERVICES : SERVICES
+  return { setup: { ...setup, hasHealthPort, services }, schedule }
 }
 
 /** Draws until the fault hits the owner, or moves the Pods away from it. */
@@ -85,6 +94,14 @@ function secondOwnerDies({ dice, setup, owner }: Setting): ReturnType<Incident> 
   return [
     { kind: 'partition', on: [owner], towards: others, beginMs: 0, endMs: diesMs + 1000 },
     { kind: 'reboot', on: [owner], beginMs: diesMs, endMs: diesMs + LONG_MS },
+  ]
+}
+
+/** The switch reboots. Each speaker takes all addresses, and is short of CPU time when it must give most back. */
+function slowReunion({ dice, setup }: Setting): ReturnType<Incident> {
+  return [
+    { kind: 'speaker-slow', on: setup.nodes, beginMs: 0, endMs: 2 * LONG_MS },
+    { kind: 'link-down', on: setup.nodes, beginMs: 0, endMs: LONG_MS + dice.milliseconds(0, 2) },
   ]
 }
 

@@ -10,6 +10,11 @@ export interface Scenario {
   readonly schedule: readonly ScheduledFault[]
 }
 
+/** When the last fault begins or ends. */
+export function lastChangeMs(schedule: Scenario['schedule']): number {
+  return Math.max(0, ...schedule.flatMap(({ beginMs, endMs }) => [beginMs, endMs]).filter(Number.isFinite))
+}
+
 const SHARING_STREAM = 0x5bd1e995
 const DURATION_MS = 70_000
 /** Nodes that are dead from the start have been so for this time when the other faults begin. */

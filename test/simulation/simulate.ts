@@ -1,9 +1,12 @@
 /** Runs a scenario, and returns its history. The same scenario always gives the same one. */
+import { setImmediate } from 'node:timers/promises'
+import { inspect } from 'node:util'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import type { Event, History } from '../framework/guarantees/history.ts'
 import { Client } from './client/client.ts'
 import { Cluster } from './cluster.ts'
-import type { Scenario } from './scenario.ts'
+import { lastChangeMs, type Scenario } from './scenario.ts'
+import type { World } from './world.ts'
 
 const BOOT_MS = 4000
 /** The checker's time grows with the square of this number. */
@@ -26,11 +29,12 @@ export async function simulate(
     world.scheduler.after(fault.kind === 'speaker-pending' ? 0 : firstMs + beginMs, () => {
       world.scheduler.after(firstMs + endMs - world.now, cluster.inject(fault))
     })
-  const lastMs = Math.max(0, ...schedule.flatMap(({ beginMs, endMs }) => [beginMs, endMs]).filter(Number.isFinite))
   // What the last fault has left behind needs this time to exceed its bound, and hold-down to end.
   const afterwardsMs = Math.max(boundMs('starting') + boundMs('served'), 4000 * setup.holdDownSeconds) + 3000
-  await world.run(firstMs + lastMs + afterwardsMs)
-  await recordStatus(cluster)
+  await recordingErrors(world, async () => {
+    await world.run(firstMs + lastChangeMs(schedule) + afterwardsMs)
+    await recordStatus(cluster)
+  })
 
   const unwatched = new Set(all.filter(service => !services.includes(service)).map(({ name }) => name))
   const sharers = new Set(all.map(({ sharer }) => sharer?.name))
@@ -42,6 +46,15 @@ export async function simulate(
     .filter(event => isKept(event) && !isOfSharer(event))
     .map(event => ({ ...event, at: Math.max(event.at, bootMs) }))
   return { command: `--seed ${setup.seed}`, options, services, apiNode, simulated: { addresses: all.length }, events }
+}
+
+/** An exception ends the run. Node reports unhandled rejections only afterwards, when its event loop turns again. */
+async function recordingErrors(world: World, run: () => Promise<void>): Promise<void> {
+  const record = (error: unknown) => world.record({ kind: 'error', stack: inspect(error) })
+  process.on('unhandledRejection', record)
+  await run().catch(record)
+  await setImmediate()
+  process.off('unhandledRejection', record)
 }
 
 /** Unless a fault stays, all speakers must become ready, and all Pods behind the ingress endpoints. */

@@ -68,7 +68,14 @@ export class World {
 
   logOf(source: string): Logger {
     const errors = new LastingErrors()
-    const write = (fields: LogFields) => errors.admit(fields, this.now) && this.onLog(source, fields)
+    const write = (fields: LogFields) => {
+      // A work queue catches and logs every error. One of these is a bug all the same, and must end the run.
+      if (fields.error instanceof TypeError || fields.error instanceof ReferenceError)
+        this.scheduler.after(0, () => {
+          throw fields.error
+        })
+      if (errors.admit(fields, this.now)) this.onLog(source, fields)
+    }
     const recovered = (fields: LogFields, msg?: string) => errors.end(fields) && msg && write({ ...fields, msg })
     const log: Logger = { debug: ignore, info: write, warn: write, error: write, recovered, with: () => log }
     return log

@@ -47,6 +47,14 @@ export const SIMULATED_KINDS = [
   'clock-jumps',
 ] as const
 
+/** The simulation adds these to other faults, to make them harder. */
+export const OVERLOAD_KINDS = [
+  /** The speaker is short of CPU time, so its timers and packets arrive late and in bunches. */
+  'speaker-slow',
+  /** The API server refuses some requests, and the answers to others are lost. Watches go on. */
+  'api-requests-fail',
+] as const
+
 /** No random schedule has these. */
 type ScriptedKind =
   /** All processes of the node are killed and kube-proxy's rules stay, as by `kubeadm reset`. */
@@ -57,7 +65,11 @@ type ScriptedKind =
   | 'arp-suppressed'
   | 'api-server-stopped'
 
-export type FaultKind = (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number] | ScriptedKind
+export type FaultKind =
+  | (typeof FAULT_KINDS)[number]
+  | (typeof SIMULATED_KINDS)[number]
+  | (typeof OVERLOAD_KINDS)[number]
+  | ScriptedKind
 
 export interface Fault {
   readonly id: number
@@ -84,6 +96,7 @@ export const HARMLESS: readonly FaultKind[] = [
   'invalid-configuration',
   'speaker-stalls',
   'clock-jumps',
+  'api-requests-fail',
 ]
 
 export class ActiveFaults {

@@ -52,6 +52,8 @@ function noCrash(run: Run): Judge {
       : []
 }
 
+const noUncaughtError: Judge = ({ event }) => (event?.kind === 'error' ? [event.stack] : [])
+
 /** The default of `--quiet-takeover`. */
 const QUIET_TAKEOVER_MS = 300_000
 
@@ -237,6 +239,6 @@ export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: J
     undisturbed: each(all, undisturbed),
     'connections-stay': each(layer2, connectionsStay),
     'safe-rollout': each(routedByAll, safeRollout),
-    'no-crash': [{ judge: noCrash(run) }],
+    'no-crash': [{ judge: noCrash(run) }, { judge: noUncaughtError }],
   }
 }

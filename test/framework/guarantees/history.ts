@@ -52,6 +52,8 @@ export type Observation =
   | { readonly kind: 'endpoints'; readonly service: string; readonly nodes: readonly string[] }
   /** A thread of the node's speaker, or else the client, has waited for a processor, until now. */
   | { readonly kind: 'stall'; readonly node?: string; readonly ms: number; readonly delaysHeartbeats: boolean }
+  /** Only in a simulation: an error that nothing has handled. */
+  | { readonly kind: 'error'; readonly stack: string }
   | { readonly kind: 'status'; readonly isClean: boolean; readonly output: string }
   | { readonly kind: 'end' }
 

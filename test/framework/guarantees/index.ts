@@ -34,7 +34,7 @@ export function check(history: History): Result {
   const moments = momentsOf(history)
   const run = { ...history, moments }
   const end = moments.at(-1)!
-  const violations = statusViolations(history, end.at)
+  const violations: Violation[] = []
   const outageBoundsMs: number[] = []
   const coverage = Object.entries(judgesOf(run)).map(([guarantee, judges]) => {
     let share = 0
@@ -54,6 +54,7 @@ export function check(history: History): Result {
     }
     return { guarantee, share, longestMs }
   })
+  violations.push(...statusViolations(history, end.at))
   violations.sort((a, b) => a.from - b.from)
   return { violations, coverage, outageBoundsMs, stalledMs: end.at - moments[0]!.at - end.clockMs }
 }

@@ -92,6 +92,8 @@ function describe(event: Event): string {
       return `${event.service} has endpoints on [${event.nodes}]`
     case 'stall':
       return `${event.node ?? 'client'}: stall of ${event.ms} ms${event.delaysHeartbeats ? ', of heartbeats too' : ''}`
+    case 'error':
+      return 'uncaught error'
     case 'status':
       return `status is ${event.isClean ? 'clean' : 'not clean'}`
     case 'end':

@@ -24,6 +24,8 @@ const TIMEOUT_MS = 2500
 const PING = { everyMs: 15_000, misses: 3 }
 /** The delay of the fault `watches-lag`. */
 const LAG_MS = 15_000
+/** The shares of requests that the fault `api-requests-fail` hits before and after the server has performed them. */
+const FAILING = { before: 0.3, after: 0.15 }
 
 /** The cache only logs the error of a listener. Here it must end the run. */
 const THROWING = {
@@ -87,8 +89,10 @@ export class ApiClient implements Watches {
     this.#behindListeners.notify()
   }
 
+  /** Its answer comes after the changes that were sent before. */
   roundTrip(): Promise<boolean> {
-    return new Promise(resolve => this.#send(() => resolve(true)))
+    const answer = () => new Promise<boolean>(resolve => this.#send(() => resolve(true)))
+    return this.#request(answer).catch(() => false)
   }
 
   close(): void {
@@ -159,8 +163,18 @@ export class ApiClient implements Watches {
 
   async #request<T>(perform: () => Promise<T>): Promise<T> {
     await sleep(this.#clock, LATENCY_MS)
-    if (this.#world.reachesApi(this.#machine)) return perform()
-    await sleep(this.#clock, TIMEOUT_MS)
-    throw new KubeError('NETWORK', 'the API server does not answer')
+    if (!this.#world.reachesApi(this.#machine)) {
+      await sleep(this.#clock, TIMEOUT_MS)
+      throw new KubeError('NETWORK', 'the API server does not answer')
+    }
+    if (this.#fails('before')) throw new KubeError('SERVER', 'etcdserver: leader changed', { status: 500 })
+    const answer = await perform()
+    if (this.#fails('after')) throw new KubeError('NETWORK', 'the connection was reset')
+    return answer
+  }
+
+  #fails(when: keyof typeof FAILING): boolean {
+    const { faults, dice } = this.#world
+    return faults.has('api-requests-fail') && dice.chance(FAILING[when])
   }
 }

@@ -19,7 +19,7 @@ import type { Process } from '../process.ts'
 import { UNOBSERVED, type World } from '../world.ts'
 
 const SLOTS = 4096
-/** The frames that a socket holds for a frozen process. */
+/** The frames that a socket holds for a process that does not run. */
 const BUFFERED = 256
 
 type Socket = Link & { readonly family: Family }
@@ -30,7 +30,7 @@ export class Layer2Thread {
   readonly table = new Set<Key>()
   readonly #world: World
   readonly #node: string
-  readonly #process: Process
+  readonly #worker: Process
   readonly #responder: NodeResponder<Socket, Socket>
   #received: ThreadEvents['received'] = () => {}
   #sockets: OpenSocket<Socket>[] = []
@@ -41,7 +41,7 @@ export class Layer2Thread {
   constructor(world: World, node: string, process: Process, timing: AnnouncementTiming, speakers?: Speakers) {
     this.#world = world
     this.#node = node
-    this.#process = process
+    this.#worker = process.worker
     const counts = new Uint32Array(COUNTERS * SLOTS)
     const socketsOf = (family: Family) => ({
       open: (): Socket => ({
@@ -58,7 +58,7 @@ export class Layer2Thread {
       socketsChanged: sockets => {
         this.#sockets = sockets
       },
-      post: message => this.#soon(() => this.#received(message)),
+      post: message => this.#soon(() => this.#received(message), process),
       excluded: () => false,
       counts,
       verbose: false,
@@ -84,12 +84,14 @@ export class Layer2Thread {
   }
 
   receive(frame: Frame): void {
-    if (this.#process.frozen) {
-      if (this.#buffered++ < BUFFERED) this.#process.arrive(() => this.receive(frame))
-      return
-    }
-    this.#buffered = 0
-    this.#responder.setTime(this.#process.monotonic())
+    if (this.#buffered === BUFFERED) return
+    this.#buffered++
+    this.#worker.arrive(() => this.#read(frame))
+  }
+
+  #read(frame: Frame): void {
+    this.#buffered--
+    this.#responder.setTime(this.#worker.monotonic())
     this.#sockets.find(({ socket }) => socket.family === frame.family)?.receive(frame.bytes, frame.bytes.length)
     this.act()
   }
@@ -114,19 +116,19 @@ export class Layer2Thread {
       this.#responder.setInterfaces(
         [{ ...link, addresses }],
         [{ kind: 'link', link }, ...changes],
-        this.#process.monotonic(),
+        this.#worker.monotonic(),
       )
       this.act()
     })
   }
 
   act(): void {
-    const now = this.#process.monotonic()
+    const now = this.#worker.monotonic()
     this.#responder.act(now)
     const ms = this.#responder.nextMs(now)
     if (ms >= (this.#due?.ms ?? Infinity)) return
     this.#due?.timer.cancel()
-    const timer = this.#process.after(Math.max(0, Math.ceil(ms - now)), () => {
+    const timer = this.#worker.after(Math.max(0, Math.ceil(ms - now)), () => {
       this.#due = undefined
       this.act()
     })
@@ -138,13 +140,13 @@ export class Layer2Thread {
       for (const key of message.change.set) this.table.add(key)
       for (const key of message.change.removed) this.table.delete(key)
     }
-    this.#responder.setTime(this.#process.monotonic())
-    this.#responder.handle(message, this.#process.monotonic())
+    this.#responder.setTime(this.#worker.monotonic())
+    this.#responder.handle(message, this.#worker.monotonic())
     this.act()
   }
 
   /** Unlike timers, messages between threads keep their order. */
-  #soon(run: () => void): void {
-    this.#world.scheduler.after(0.05, () => this.#process.arrive(run))
+  #soon(run: () => void, thread = this.#worker): void {
+    this.#world.scheduler.after(0.05, () => thread.arrive(run))
   }
 }

@@ -66,10 +66,13 @@ export class Machine {
     if (faults.hit(this.name, 'node-shutdown')) this.#terminate()
     if (faults.hit(this.name, 'node-removed')) this.#removePod()
     if (this.speaker === undefined) this.#startWhenDue()
+    if (this.speaker === undefined) return
+    const { process, thread } = this.speaker
+    process.isSlow = faults.hit(this.name, 'speaker-slow')
     const isFrozen = faults.hit(this.name, 'speaker-frozen', 'node-hangs') || this.#world.now < this.#stalledUntilMs
-    if (isFrozen) this.speaker?.process.freeze()
-    else this.speaker?.process.thaw()
-    this.speaker?.thread.followLink()
+    if (isFrozen) process.freeze()
+    else process.thaw()
+    thread.followLink()
   }
 
   stall(ms: number): void {
@@ -97,7 +100,9 @@ export class Machine {
   #start(): void {
     const world = this.#world
     const { name: node, kubeProxy, flags } = this
-    const process = new Process(world.scheduler, world.dice)
+    const process = new Process(world.scheduler, world.dice, {
+      onStall: ms => world.record({ kind: 'stall', node, ms, delaysHeartbeats: false }),
+    })
     const api = new ApiClient(world, process, node)
     const podUid = world.kube.put(pods, speakerPod(node, 'Running')).metadata.uid!
     const build = world.setup.upstream?.includes(node) ? buildUpstreamSpeaker : buildSpeaker

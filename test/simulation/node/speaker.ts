@@ -9,7 +9,7 @@ import { speakerFlags as flagSpecs, readDuration, type SpeakerFlags } from '../.
 import type { Host } from '../../../src/apps/speaker/platform.ts'
 import { NativeSessions } from '../../../src/control/speaker/bgp/index.ts'
 import { parseAddress } from '../../../src/core/ip/index.ts'
-import type { PortProbe, StreamPort, Task } from '../../../src/ports/index.ts'
+import type { Heartbeats, PortProbe, StreamPort, Task } from '../../../src/ports/index.ts'
 import { speakersBy } from '../../../src/protocols/heartbeat/index.ts'
 import { SimulatedHeartbeats } from '../../../src/testing/simulated-heartbeats.ts'
 import { speakerFlags } from '../../framework/faults/scenario.ts'
@@ -59,7 +59,7 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
     createHeartbeats(options) {
       heartbeats = heartbeatsOf(surroundings, options)
       heartbeats.watch(() => thread!.act())
-      return heartbeats
+      return seenFromMainThread(heartbeats, process)
     },
     createResponder(timing) {
       thread = new Layer2Thread(world, node, process, timing, heartbeats && speakersBy(() => heartbeats!.evidence()))
@@ -100,26 +100,39 @@ function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings): St
   }
 }
 
+/** A main thread that is stalled learns of new evidence when it runs again. */
+function seenFromMainThread(heartbeats: SimulatedHeartbeats, process: Process): Heartbeats {
+  return {
+    start: () => heartbeats.start(),
+    stop: () => heartbeats.stop(),
+    evidence: () => heartbeats.evidence(),
+    watch: watcher => heartbeats.watch(() => process.arrive(watcher)),
+    rejoin: () => heartbeats.rejoin(),
+    setStatus: status => heartbeats.setStatus(status),
+  }
+}
+
 /** One key for all, whose signatures cost no time. */
 const SIGNATURE = new Uint8Array(32)
 
 function heartbeatsOf(
-  { world, node, process }: SpeakerSurroundings,
+  { world, node, process: { worker } }: SpeakerSurroundings,
   options: Parameters<Host['createHeartbeats']>[0],
 ): SimulatedHeartbeats {
   const isClosed = (port: 'heartbeats' | 'ping') => world.setup.closedPorts?.includes(port)
   return new SimulatedHeartbeats({
     ...options,
+    clock: worker,
     refused: undefined,
     random: world.dice,
     hmacs: [() => SIGNATURE],
     async open() {
-      const socket = world.network.open(process, addressOf(node), options.port)
-      if (world.setup.heartbeatsPassAsReplies) return admittingReplies(socket, process)
+      const socket = world.network.open(worker, addressOf(node), options.port)
+      if (world.setup.heartbeatsPassAsReplies) return admittingReplies(socket, worker)
       return { ...socket, send: (...packet) => void (isClosed('heartbeats') || socket.send(...packet)) }
     },
     ping(to, replied) {
-      if (!isClosed('ping') && world.faults.reach(node, world.machineAt(to)!)) process.after(0, replied)
+      if (!isClosed('ping') && world.faults.reach(node, world.machineAt(to)!)) worker.after(0, replied)
     },
   })
 }

@@ -110,6 +110,26 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     breaks: 'one-owner-outdated',
     during: ['node-excluded'],
   },
+  {
+    name: 'a speaker that yields an address cancels a timer that a callback has replaced',
+    file: 'control/speaker/announce/conflicts.ts',
+    change: [
+      'conflict.timer.cancel()\n      this.#conflicts.delete(key)',
+      `const { timer, isContested } = conflict
+      if (isContested) this.#options.lifecycle?.send('reannounce all speakers')
+      timer.cancel()
+      this.#conflicts.delete(key)`,
+    ],
+    breaks: 'no-crash',
+    during: ['speaker-slow'],
+  },
+  {
+    name: 'a failed API request rejects a promise that nobody awaits',
+    file: 'control/speaker/announce/repetitions.ts',
+    change: ['await watches.roundTrip()', "(await watches.roundTrip()) || (await Promise.reject(new Error('failed')))"],
+    breaks: 'no-crash',
+    during: ['api-requests-fail'],
+  },
 ]
 
 export const urlOf = ({ file }: PlantedFault) => new URL(`../../../src/${file}`, import.meta.url)
