@@ -12,6 +12,7 @@ import { prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Bird } from '../framework/routers/bird.ts'
 import { startTestbed, type Testbed } from '../framework/testbed/index.ts'
 import { until } from '../framework/until.ts'
+import { CpuLimit } from './cpu-limit.ts'
 import { startRecording } from './record/index.ts'
 import { runsSpeaker } from './record/speakers.ts'
 import { restorePods, runSchedule } from './schedule.ts'
@@ -19,18 +20,32 @@ import { configuration, pod, routerConfig, SERVICES, service, UNCHECKED } from '
 
 export const HISTORY_FILE = 'history.jsonl'
 const HEALTH_PORTS = [10_256, ...SERVICES.flatMap(({ healthCheckNodePort }) => healthCheckNodePort ?? [])]
+/** With a CPU limit, these make a pass over the Services last many periods. Nobody watches them. */
+const EXTRA_SERVICES = Array.from({ length: 30 }, (_, i) =>
+  service({ name: `extra-${i}`, protocol: 'layer2', policy: 'Cluster' }),
+)
 
 export interface Experiment extends Scenario {
   readonly command: string
   readonly folder: string
   /** The name of the lab, if the run needs one. */
   readonly name: string
+  /** The CPU limit of each speaker, from the beginning of the history. Only in the lab. */
+  readonly millicores?: number
 }
 
-export async function runExperiment({ command, folder, options, schedule, name }: Experiment): Promise<void> {
+export async function runExperiment({
+  command,
+  folder,
+  options,
+  schedule,
+  name,
+  millicores,
+}: Experiment): Promise<void> {
   const file = join(folder, HISTORY_FILE)
   const record: Recorder = event => appendFileSync(file, `${JSON.stringify({ at: Date.now(), ...event })}\n`)
   await using stack = new AsyncDisposableStack()
+  const cpuLimit = millicores === undefined ? undefined : stack.use(new CpuLimit(millicores))
   const testbed = await startTestbed({
     name,
     speakerFlags: speakerFlags(options),
@@ -39,7 +54,7 @@ export async function runExperiment({ command, folder, options, schedule, name }
       ...(options.keepConnections ? (['keep-connections'] as const) : []),
       ...(options.fastEndpointRemoval ? (['fast-endpoint-removal'] as const) : []),
     ],
-    sysNice: true,
+    sysNice: cpuLimit === undefined, // a limit does not apply to real-time threads
     notReadyAfterMs: 20_000,
     healthPorts: { ports: HEALTH_PORTS, areOpen: options.hasHealthPort },
     onSpeakerReplaced: node => record({ kind: 'speaker', node, state: 'replaced' }),
@@ -53,11 +68,12 @@ export async function runExperiment({ command, folder, options, schedule, name }
     services: await deploy(testbed, options),
     apiNode: testbed.controls.apiNode,
   }
+  if (cpuLimit !== undefined) await testbed.apply(EXTRA_SERVICES)
   const first = await waitForStatus(testbed)
   if (!first.isClean) throw new Error(`the status is not clean before the first fault:\n${first.output}`)
 
   writeFileSync(file, `${JSON.stringify(header)}\n`)
-  stack.use(await startRecording(testbed, header.services, record))
+  stack.use(await startRecording(testbed, header.services, record, (node, pid) => cpuLimit?.apply(node, pid)))
   await sleep(boundMs('established') + 1000)
   await runSchedule(testbed, schedule, record)
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.

@@ -1,7 +1,7 @@
 /**
  * Runs MetalLB under random faults, and checks the history against test/framework/guarantees/bounds.md.
  *
- *   node test/robustness/run.ts [--seed N] [--minutes M] [--faults KIND,…] [--cluster] [--dry-run]
+ *   node test/robustness/run.ts [--seed N] [--minutes M] [--faults KIND,…] [--cluster | --cpu-limit 50m] [--dry-run]
  *   node test/robustness/run.ts --check FOLDER [--timeline]
  */
 import { randomInt } from 'node:crypto'
@@ -27,6 +27,7 @@ const { values } = parseArgs({
     seed: { type: 'string', default: String(randomInt(1e6)) },
     minutes: { type: 'string', default: '3' },
     faults: { type: 'string' },
+    'cpu-limit': { type: 'string' },
     cluster: { type: 'boolean' },
     'dry-run': { type: 'boolean' },
     check: { type: 'string' },
@@ -41,12 +42,17 @@ const kinds = (values.faults?.split(',') ?? usual) as FaultKind[]
 if (!/^\d{1,9}$/.test(values.seed)) refuse('--seed must be a number of up to nine digits')
 if (!kinds.every(kind => known.includes(kind))) refuse(`--faults must be some of ${known.join(',')}`)
 if (!/^\d*\.?\d+$/.test(values.minutes)) refuse('--minutes must be a number')
+const cpuLimit = values['cpu-limit']
+if (cpuLimit !== undefined && !/^[1-9]\d{1,3}m$/.test(cpuLimit)) refuse('--cpu-limit must be from 10m to 9999m')
+if (cpuLimit !== undefined && values.cluster) refuse('--cpu-limit works only in the lab, without --cluster')
+const millicores = cpuLimit === undefined ? undefined : Number.parseInt(cpuLimit, 10)
 const drawn = scenarioOf(Number(values.seed), Number(values.minutes) * 60_000, kinds)
 const scenario = values.cluster ? { ...drawn, schedule: drawn.schedule.map(sparingControlPlane) } : drawn
 if (scenario.schedule.length === 0) refuse('these arguments give a schedule without a fault')
 
 const args = [`--seed=${values.seed}`, `--minutes=${values.minutes}`]
 if (values.faults) args.push(`--faults=${values.faults}`)
+if (cpuLimit) args.push(`--cpu-limit=${cpuLimit}`)
 if (values.cluster) args.push('--cluster')
 const name = `rb-${process.pid}`
 
@@ -90,7 +96,7 @@ async function runAndCheck(): Promise<void> {
   } catch {
     console.log('metallb: without the capability SYS_NICE, other work on this machine causes more stalls')
   }
-  await runExperiment({ ...scenario, command: args.join(' '), folder, name })
+  await runExperiment({ ...scenario, command: args.join(' '), folder, name, millicores })
   checkFolder(folder)
 }
 

@@ -14,7 +14,7 @@ import type { Testbed } from '../../framework/testbed/testbed.ts'
 import { clientBehindRouter, repeatResolution } from '../../framework/traffic/connections/index.ts'
 import { NAMESPACE, SERVICES } from '../workload.ts'
 import type { ClientSetup } from './client.ts'
-import { watchSpeaker } from './speakers.ts'
+import { type SpeakerListener, watchSpeaker } from './speakers.ts'
 
 /** Replies on the client's own interface would refresh its ARP table, and hide a missing gratuitous ARP. */
 const PROBE_LINK = { index: 100, mac: '02:00:00:00:00:03' }
@@ -23,6 +23,7 @@ export async function startRecording(
   { plan, kube }: Testbed,
   watched: readonly WatchedService[],
   record: Recorder,
+  onSpeakerStart: SpeakerListener,
 ): Promise<AsyncDisposable> {
   const stack = new AsyncDisposableStack()
   const informers = watchObjects(kube, record)
@@ -33,7 +34,7 @@ export async function startRecording(
   const holder = [process.execPath, `${import.meta.dirname}/open-connections.ts`, ...addresses]
   stack.use(follow((await clientBehindRouter(plan)).start(holder), line => record(JSON.parse(line))))
   stack.defer(repeatResolution(plan, addresses))
-  for (const node of plan.nodes) stack.use(watchSpeaker(node, record))
+  for (const node of plan.nodes) stack.use(watchSpeaker(node, record, onSpeakerStart))
   return stack
 }
 

@@ -6,6 +6,8 @@ import { stallMeter } from './stalls.ts'
 
 const POLL_MS = 200
 
+export type SpeakerListener = (node: NodePlan, pid: number) => void
+
 /** Undefined if the process has ended meanwhile. */
 function unlessGone<T>(use: () => T): T | undefined {
   try {
@@ -30,13 +32,15 @@ export function runsSpeaker(node: NodePlan): boolean {
   return speakerOn(node) !== undefined
 }
 
-export function watchSpeaker(node: NodePlan, record: Recorder): Disposable {
+export function watchSpeaker(node: NodePlan, record: Recorder, onStart: SpeakerListener): Disposable {
   const recordStall = stallMeter(node.name, record)
   let pid: number | undefined
   return setInterval(() => {
     if (pid === undefined) {
       pid = speakerOn(node)
-      if (pid !== undefined) record({ kind: 'speaker', node: node.name, state: 'started' })
+      if (pid === undefined) return
+      record({ kind: 'speaker', node: node.name, state: 'started' })
+      unlessGone(() => onStart(node, pid!))
     } else if (isSpeaker(pid)) {
       unlessGone(() => recordStall(pid!))
     } else {

@@ -106,7 +106,7 @@ export function setFrozen(name: string, isFrozen: boolean): void {
 
 export function limitCpu(name: string, cores: number | 'unlimited'): void {
   const [file, unlimited] = IS_V2 ? ['cpu.max', 'max'] : ['cpu.cfs_quota_us', '-1']
-  writeFileSync(fileOf(name, file)!, cores === 'unlimited' ? unlimited : String(cores * CPU_PERIOD_US))
+  writeFileSync(fileOf(name, file)!, cores === 'unlimited' ? unlimited : String(Math.round(cores * CPU_PERIOD_US)))
 }
 
 /** The processes of the group and of the groups in it. */
