@@ -102,11 +102,11 @@ speaker:
   - control/speaker/forwarding
   - control/speaker/frr
   - control/speaker/frr-k8s
+  - control/speaker/layer2
   - control/speaker/lifecycle
   - control/speaker/membership
   - control/speaker/other-hosts
   - control/speaker/probe
-  - control/speaker/quiet-takeover
   - control/speaker/router-link
   - control/speaker/service-status
   - core

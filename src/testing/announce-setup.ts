@@ -13,6 +13,8 @@ import {
 import {
   type Layer2Options,
   Layer2Protocol,
+} from '../control/speaker/layer2/index.ts'
+import {
   SpeakerController,
   type SpeakerOptions,
 } from '../control/speaker/announce/index.ts'

@@ -33,7 +33,7 @@ export const PARTS: readonly Part[] = [
       'src/{core,api,inspect}/**/*',
       'src/control/controller/{services,pool-status,notices,webhooks}/*',
       'src/control/shared/**/*',
-      'src/control/speaker/{announce,return-path,service-status}/*',
+      'src/control/speaker/{announce,layer2,return-path,service-status}/*',
       'src/apps/cli/**/*',
     ),
   },
@@ -64,7 +64,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'announce',
-    sources: sources('src/control/speaker/{announce,lifecycle}/*.ts'),
-    tests: tests('src/control/speaker/{announce,lifecycle}/*'),
+    sources: sources('src/control/speaker/{announce,layer2,lifecycle}/**/*.ts'),
+    tests: tests('src/control/speaker/{announce,layer2,lifecycle}/**/*'),
   },
 ]

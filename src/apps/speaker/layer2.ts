@@ -5,13 +5,13 @@ import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
 import {
   ConflictWatch,
   Layer2Protocol,
-  OutageRule,
+  Yielding,
   Repetitions,
   ShortOutages,
   UnansweredAddresses,
-} from '../../control/speaker/announce/index.ts'
+} from '../../control/speaker/layer2/index.ts'
 import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
-import { HangReturn, QuietTakeovers } from '../../control/speaker/quiet-takeover/index.ts'
+import { HangReturn, QuietTakeovers } from '../../control/speaker/layer2/clients/index.ts'
 import { type Informer, isAlone, type Membership, type Task } from '../../ports/index.ts'
 import type { ResponderClient } from '../../protocols/node-responder/index.ts'
 import { readDuration } from './flags.ts'
@@ -55,7 +55,7 @@ export function composeLayer2(
     clock,
     log,
   })
-  const outage: OutageRule = new OutageRule({
+  const yielding: Yielding = new Yielding({
     node,
     claims: responder,
     membership,
@@ -76,7 +76,7 @@ export function composeLayer2(
     takeovers,
     hangReturn,
     membership,
-    outage,
+    yielding,
     lifecycle,
     shortOutages: keepsConnections ? undefined : shortOutages,
     unanswered: new UnansweredAddresses({
@@ -122,5 +122,5 @@ export function composeLayer2(
     stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
     ready: () => true,
   }
-  return { layer2, tasks: [hangReturn, repetitions, conflicts, outage], release }
+  return { layer2, tasks: [hangReturn, repetitions, conflicts, yielding], release }
 }

@@ -105,7 +105,7 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   },
   {
     name: 'a speaker without the API server never yields',
-    file: 'control/speaker/announce/outage.ts',
+    file: 'control/speaker/layer2/yielding.ts',
     change: ['if (owner === undefined || this.#staleness === undefined) return undefined', 'return undefined'],
     breaks: 'one-owner-outdated',
     during: ['node-excluded'],

@@ -16,7 +16,7 @@ import type { Service } from '../../../core/service.ts'
 import type { Layer2Role } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import type { Report } from './report.ts'
-import type { ElectionOutcome } from './role.ts'
+import type { ElectionOutcome } from '../layer2/role.ts'
 
 export const DELETED: Reason = {
   code: 'serviceDeleted',

@@ -6,7 +6,7 @@ import type {
   NotAnnounced,
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
-import type { ElectionOutcome, Role } from './role.ts'
+import type { ElectionOutcome, Role } from '../layer2/role.ts'
 
 /** A way to announce addresses to the network: BGP or layer 2. */
 export interface AnnounceProtocol {

@@ -18,7 +18,7 @@ import {
 import { anAdvertisement, aPool, NODES } from '../../../testing/cluster-state.ts'
 import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
 import { FIRST, followingPool, SECOND } from '../../../testing/link-prefix.ts'
-import { Layer2Protocol } from './index.ts'
+import { Layer2Protocol } from '../layer2/index.ts'
 
 function withdrawals({ log }: Bench): unknown[] {
   return log.lines.filter(({ fields }) => fields.event === 'serviceWithdrawn').map(({ fields }) => fields.reason)

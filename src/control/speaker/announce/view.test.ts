@@ -10,7 +10,8 @@ import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../testing/fake-speaker.ts'
-import { Layer2Protocol, SpeakerController } from './index.ts'
+import { Layer2Protocol } from '../layer2/index.ts'
+import {  SpeakerController } from './index.ts'
 
 /** A membership with held nodes and a minority, as with --hold-down and --require-majority. */
 class OpinionatedMembership extends FakeMembership {
@@ -48,7 +49,7 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     membership,
     responder: new FakeResponder(),
     interfaces: new FakeInterfaces('eth0'),
-    outage: { reasonAgainst: () => left, subscribe: listener => changes.add(listener) },
+    yielding: { reasonAgainst: () => left, subscribe: listener => changes.add(listener) },
   })
   const speaker = new SpeakerController({
     ...fakes,

@@ -11,7 +11,7 @@ import type {
   Task,
   Timer,
 } from '../../../ports/index.ts'
-import type { Layer2Protocol } from '../announce/index.ts'
+import type { Layer2Protocol } from '../layer2/index.ts'
 import type { ConflictReport } from './conflict-report.ts'
 import { type Excludes, linksToProbe } from './links.ts'
 import { NewAddresses } from './new-addresses.ts'

@@ -17,7 +17,7 @@ import type {
 } from '../../../ports/index.ts'
 import { DURATIONS, type Lifecycle, yieldsTo } from '../lifecycle/index.ts'
 
-export interface OutageRuleOptions {
+export interface YieldingOptions {
   readonly node: string
   readonly claims: AddressClaims
   readonly membership: ApiIsolation & Members & SpeakerLookup & Pick<Joining, 'starting'>
@@ -56,9 +56,9 @@ interface Contested {
  * another speaker answers for one of its addresses too, it leaves the address to that speaker, and queries regularly
  * whether that one still answers. The lifecycle decides both; this class keeps the addresses, and sends the queries.
  */
-export class OutageRule implements Task {
+export class Yielding implements Task {
   readonly name = 'API server outage'
-  readonly #options: OutageRuleOptions
+  readonly #options: YieldingOptions
   readonly #contested = new Map<string, Contested>()
   readonly #listeners = new Listeners()
   #subscriptions: (() => void)[] = []
@@ -69,7 +69,7 @@ export class OutageRule implements Task {
   /** The node to which an address was last yielded, and how many addresses it has got in a row. */
   #answering = { node: '', count: 0 }
 
-  constructor(options: OutageRuleOptions) {
+  constructor(options: YieldingOptions) {
     this.#options = options
   }
 

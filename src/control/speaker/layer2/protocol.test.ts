@@ -10,8 +10,8 @@ import { announcing, bench, config } from '../../../testing/announce-setup.ts'
 import { aClusterState, anAdvertisement } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { anInterface, FakeInterfaces, FakeLifecycle, FakeResponder } from '../../../testing/fake-speaker.ts'
-import type { QuietTakeovers } from '../quiet-takeover/index.ts'
-import { type Layer2Options, Layer2Protocol } from './layer2.ts'
+import type { QuietTakeovers } from './clients/index.ts'
+import { type Layer2Options, Layer2Protocol } from './protocol.ts'
 
 const IP = '192.168.1.240'
 
@@ -33,8 +33,8 @@ function open(options: Partial<Layer2Options> = {}) {
 test('an address that is left to another speaker leaves the table, and returns afterwards', async () => {
   const listeners = new Listeners()
   let reason: Reason | undefined
-  const outage = { reasonAgainst: () => reason, subscribe: (listener: () => void) => listeners.add(listener) }
-  const { responder, settle } = await announcing({ layer2: { outage } })
+  const yielding = { reasonAgainst: () => reason, subscribe: (listener: () => void) => listeners.add(listener) }
+  const { responder, settle } = await announcing({ layer2: { yielding } })
   for (reason of [{ code: 'apiServerLost', message: 'node-b answers' }, undefined] as const) {
     listeners.notify()
     await settle()

@@ -12,7 +12,7 @@ import {
   FakeWatches,
   startLifecycle,
 } from '../../../testing/fake-speaker.ts'
-import { OutageRule } from './index.ts'
+import { Yielding } from './index.ts'
 
 const VIP = '192.168.1.240'
 /** MACs of speakers. The rule under test runs on node-b. */
@@ -42,7 +42,7 @@ let clock: FakeClock
 let claims: FakeClaims
 let members: Members
 let log: FakeLog
-let rule: OutageRule
+let rule: Yielding
 let watches: FakeWatches
 let own: { announces: boolean; hasLostAddress: boolean }
 let interfaces: FakeInterfaces
@@ -55,7 +55,7 @@ beforeEach(() => {
   watches = new FakeWatches()
   own = { announces: true, hasLostAddress: false }
   interfaces = new FakeInterfaces('eth0')
-  rule = new OutageRule({
+  rule = new Yielding({
     node: 'node-b',
     claims,
     membership: members,

@@ -1,5 +1,5 @@
-import { Listeners } from '../../../core/listeners.ts'
-import type { NodeVerdict, VerdictSource } from '../../shared/node-verdict/index.ts'
+import { Listeners } from '../../../../core/listeners.ts'
+import type { NodeVerdict, VerdictSource } from '../../../shared/node-verdict/index.ts'
 
 /** Follows the probes of the nodes that clients still use although their speaker is absent. */
 export class WatchedNodes {

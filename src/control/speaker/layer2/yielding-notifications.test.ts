@@ -14,7 +14,7 @@ import {
   FakeWatches,
   startLifecycle,
 } from '../../../testing/fake-speaker.ts'
-import { OutageRule } from './outage.ts'
+import { Yielding } from './yielding.ts'
 
 const HOSTS = [1, 2, 3, 4, 5, 6]
 const ipOf = (host: number) => `192.0.2.${host}`
@@ -31,7 +31,7 @@ class Setup {
   readonly interfaces = new FakeInterfaces('eth0')
   /** The addresses that are left to others, at each notification. */
   readonly history: number[][] = []
-  readonly rule = new OutageRule({
+  readonly rule = new Yielding({
     node: 'a',
     clock: this.clock,
     claims: this.claims,

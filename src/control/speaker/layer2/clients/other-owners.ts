@@ -1,5 +1,5 @@
-import { type Admitted, type ClusterState, Layer2Planner } from '../../../core/announcement/index.ts'
-import type { Clock } from '../../../ports/index.ts'
+import { type Admitted, type ClusterState, Layer2Planner } from '../../../../core/announcement/index.ts'
+import type { Clock } from '../../../../ports/index.ts'
 
 /**
  * Finds the cases in which a takeover must not be quiet. A node whose speaker is absent may be first in the election,

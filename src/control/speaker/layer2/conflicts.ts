@@ -18,9 +18,9 @@ import {
   type Watches,
 } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
-import type { HangReturn } from '../quiet-takeover/index.ts'
-import type { Layer2Protocol } from './layer2.ts'
-import type { Repetitions } from './repetitions.ts'
+import type { HangReturn } from './clients/index.ts'
+import type { Layer2Protocol } from './protocol.ts'
+import type { Repetitions } from './clients/repetitions.ts'
 
 export interface ConflictWatchOptions {
   readonly node: string

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admit } from '../../../core/announcement/index.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
-import type { Node, Service } from '../../../core/service.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../../../core/service.ts'
+import { admit } from '../../../../core/announcement/index.ts'
+import { parseAddress } from '../../../../core/ip/index.ts'
+import type { Node, Service } from '../../../../core/service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../../../../core/service.ts'
 import {
   aClusterState,
   aNode,
@@ -11,13 +11,13 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../testing/fake-speaker.ts'
-import type { VerdictListener } from '../../shared/node-verdict/index.ts'
-import { Layer2Protocol } from '../announce/index.ts'
+} from '../../../../testing/cluster-state.ts'
+import { FakeClock } from '../../../../testing/fake-clock.ts'
+import { FakeLog } from '../../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../../testing/fake-metrics.ts'
+import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../../testing/fake-speaker.ts'
+import type { VerdictListener } from '../../../shared/node-verdict/index.ts'
+import { Layer2Protocol } from '../index.ts'
 import { QuietTakeovers } from './index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.

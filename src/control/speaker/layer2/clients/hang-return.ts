@@ -3,11 +3,11 @@
  * Gratuitous packets would reset the connections that clients have opened through a successor, so they wait for as long
  * as that node is as fit for the traffic as this one.
  */
-import { type Admitted, type ClusterState, successorOf } from '../../../core/announcement/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import type { AddressClaims, Clock, Logger, Members, SpeakerLookup, Task } from '../../../ports/index.ts'
-import { Alarm } from '../../shared/alarm.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+import { type Admitted, type ClusterState, successorOf } from '../../../../core/announcement/index.ts'
+import { Listeners } from '../../../../core/listeners.ts'
+import type { AddressClaims, Clock, Logger, Members, SpeakerLookup, Task } from '../../../../ports/index.ts'
+import { Alarm } from '../../../shared/alarm.ts'
+import type { Lifecycle } from '../../lifecycle/index.ts'
 
 export interface HangReturnOptions {
   readonly node: string

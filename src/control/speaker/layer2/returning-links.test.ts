@@ -12,7 +12,7 @@ import {
   FakeWatches,
   startLifecycle,
 } from '../../../testing/fake-speaker.ts'
-import { Layer2Protocol } from './layer2.ts'
+import { Layer2Protocol } from './protocol.ts'
 
 /** Announces 192.0.2.1 on eth0 and eth1. */
 function open() {

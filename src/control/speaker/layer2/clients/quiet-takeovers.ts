@@ -3,12 +3,12 @@ import {
   type ClusterState,
   PreviousOwnerPlanner,
   whyNotForwarding,
-} from '../../../core/announcement/index.ts'
-import type { Mac } from '../../../core/ip/index.ts'
-import type { Reason } from '../../../core/reason.ts'
-import { type Counter, LAYER2_METRICS, type Logger, type Metrics, type PreviousOwner } from '../../../ports/index.ts'
-import type { VerdictSource } from '../../shared/node-verdict/index.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+} from '../../../../core/announcement/index.ts'
+import type { Mac } from '../../../../core/ip/index.ts'
+import type { Reason } from '../../../../core/reason.ts'
+import { type Counter, LAYER2_METRICS, type Logger, type Metrics, type PreviousOwner } from '../../../../ports/index.ts'
+import type { VerdictSource } from '../../../shared/node-verdict/index.ts'
+import type { Lifecycle } from '../../lifecycle/index.ts'
 import { NodeDeletion, type NodeDeletionOptions } from './node-deletion.ts'
 import { OtherOwners } from './other-owners.ts'
 import { WatchedNodes } from './watched-nodes.ts'

@@ -3,12 +3,12 @@
  * again, it gets them back. Gratuitous packets would then reset the clients' connections a second time, so this file
  * remembers with which successor they can stay.
  */
-import { type Admitted, type ClusterState, successorOf } from '../../../core/announcement/index.ts'
-import { formatAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import type { Clock } from '../../../ports/index.ts'
-import { Alarm } from '../../shared/alarm.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+import { type Admitted, type ClusterState, successorOf } from '../../../../core/announcement/index.ts'
+import { formatAddress } from '../../../../core/ip/index.ts'
+import { Listeners } from '../../../../core/listeners.ts'
+import type { Clock } from '../../../../ports/index.ts'
+import { Alarm } from '../../../shared/alarm.ts'
+import type { Lifecycle } from '../../lifecycle/index.ts'
 
 export interface NodeDeletionOptions {
   readonly node: string

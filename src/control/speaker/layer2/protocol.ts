@@ -17,10 +17,10 @@ import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { AnnouncedAddress, Layer2Responder, LinkPublisher } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
-import type { HangReturn, QuietTakeovers } from '../quiet-takeover/index.ts'
+import type { HangReturn, QuietTakeovers } from './clients/index.ts'
 import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
-import type { OutageRule } from './outage.ts'
-import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { Yielding } from './yielding.ts'
+import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
 import { answers, type ElectionOutcome, type Role, roleOf } from './role.ts'
 import type { ShortOutages } from './short-outages.ts'
 import type { UnansweredAddresses } from './unanswered.ts'
@@ -35,7 +35,7 @@ export interface Layer2Options extends LinkOptions {
   /** Suppresses gratuitous ARP after this node has hung. */
   readonly hangReturn?: HangReturn
   /** Leaves addresses to other speakers while this one may decide on stale information. */
-  readonly outage?: Pick<OutageRule, 'reasonAgainst' | 'subscribe'>
+  readonly yielding?: Pick<Yielding, 'reasonAgainst' | 'subscribe'>
   /** Pauses links after a network fault. Without it, a link is used as soon as its carrier is back. */
   readonly lifecycle?: Pick<Lifecycle, 'conduct' | 'subscribe'>
   /** Finds addresses that nobody answers for while this speaker cannot reach the API server. */
@@ -129,12 +129,12 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   /** Without an address, the role follows only from the facts that hold for the whole Service. */
   roleOf(service: string, election: ElectionOutcome, announced?: AnnouncedAs): Role {
-    const { unanswered, outage } = this.#options
+    const { unanswered, yielding } = this.#options
     return roleOf({
       election,
       isUnanswered: unanswered?.has(service) ?? false,
       whyNoInterface: announced?.failure?.code === 'announceFailed' ? announced.failure : undefined,
-      whyYielded: announced && outage?.reasonAgainst(announced.address),
+      whyYielded: announced && yielding?.reasonAgainst(announced.address),
       isPreviousOwnerServing: this.isInterimOwner(service),
     })
   }
@@ -185,8 +185,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
-    const { takeovers, hangReturn, outage, unanswered, lifecycle } = this.#options
-    const subscriptions = [takeovers, hangReturn, outage, unanswered].map(one => one?.subscribe(listener))
+    const { takeovers, hangReturn, yielding, unanswered, lifecycle } = this.#options
+    const subscriptions = [takeovers, hangReturn, yielding, unanswered].map(one => one?.subscribe(listener))
     subscriptions.push(
       lifecycle?.subscribe(['pausedLinks'], listener),
       lifecycle?.subscribe(['isCutOff'], () => {

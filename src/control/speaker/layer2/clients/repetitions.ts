@@ -3,8 +3,8 @@
  * takes hours on some routers. The fault that caused the takeover, such as a failed switch, can hide those packets too.
  * So the owner repeats them for two minutes.
  */
-import type { ServiceResource } from '../../../api/kubernetes/index.ts'
-import { objectKey } from '../../../core/object.ts'
+import type { ServiceResource } from '../../../../api/kubernetes/index.ts'
+import { objectKey } from '../../../../core/object.ts'
 import type {
   Clock,
   FailureDetector,
@@ -14,11 +14,11 @@ import type {
   Members,
   Task,
   Watches,
-} from '../../../ports/index.ts'
-import { Alarm } from '../../shared/alarm.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
-import type { HangReturn } from '../quiet-takeover/index.ts'
-import type { Layer2Protocol } from './layer2.ts'
+} from '../../../../ports/index.ts'
+import { Alarm } from '../../../shared/alarm.ts'
+import type { Lifecycle } from '../../lifecycle/index.ts'
+import type { HangReturn } from './index.ts'
+import type { Layer2Protocol } from '../protocol.ts'
 
 export interface RepetitionsOptions {
   readonly layer2: Layer2Protocol

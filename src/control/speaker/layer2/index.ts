@@ -1,0 +1,6 @@
+export { Repetitions } from './clients/repetitions.ts'
+export * from './conflicts.ts'
+export * from './protocol.ts'
+export { ShortOutages } from './short-outages.ts'
+export { UnansweredAddresses } from './unanswered.ts'
+export * from './yielding.ts'
