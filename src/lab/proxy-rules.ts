@@ -64,6 +64,10 @@ ${rules.map(rule => `    ${rule}\n`).join('')}  }
     type nat hook output priority -100; policy accept;
     jump services
   }
+  chain forward {
+    type filter hook forward priority 0; policy accept;
+    ct state invalid drop
+  }
   chain postrouting {
     type nat hook postrouting priority 100; policy accept;
     meta mark ${MASQUERADE} masquerade

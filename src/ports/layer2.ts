@@ -39,9 +39,9 @@ export interface Layer2Responder {
    * learn that this one stops. `released` resolves when each address has a new owner, after a second at the latest.
    * Until `update` or the end of the process, addresses without a new owner are still answered.
    */
-  releaseAddresses?(): Promise<{ readonly released: Promise<void> }>
+  releaseAddresses(): Promise<{ readonly released: Promise<void> }>
   /** Called when a previous owner answers on no link any more, so that gratuitous packets are sent on all. */
-  onPreviousOwnerLost?(listener: (node: string) => void): () => void
+  onPreviousOwnerLost(listener: (node: string) => void): () => void
 }
 
 /** Another host claims an address that this node announces on the interface. */
@@ -69,7 +69,7 @@ export interface GratuitousRepetitions {
    * Sends one more gratuitous announcement for these addresses of the table, after all other frames. Call it every
    * second, also without addresses: what still waits for the limit of frames is dropped when the calls end.
    */
-  repeat(addresses: readonly Address[] | 'all'): void
+  repeat(addresses: readonly Address[]): void
 }
 
 export interface AddressScans {

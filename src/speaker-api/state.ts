@@ -89,6 +89,10 @@ const configStatus = fields({
 })
 export type ConfigStatus = TypeOf<typeof configStatus>
 
+/** Where the layer 2 clients of a Service send their packets, as far as the answering node knows. */
+const clientsView = fields({ at: word<'here' | 'elsewhere' | 'being called'>(), message: text })
+export type ClientsView = TypeOf<typeof clientsView>
+
 const decision = { node: text, announces: flag, reasons }
 
 /** What the node decides for one Service (`explainLayer2` and `explainBgp` of core), and what it announces. */
@@ -97,6 +101,8 @@ const speakerVerdict = fields({
   bgp: fields({ ...decision, warnings: reasons, prefixes: texts, peers: texts }),
   /** For the Service's layer 2 addresses. Absent up to 0.2.0. */
   role: z.optional(word<Layer2Role>()),
+  /** Absent if the node does not answer for the Service, and up to 0.4.0. */
+  clients: z.optional(clientsView),
   /** Addresses announced now. */
   announced: fields({ bgp: texts, layer2: texts }),
 })

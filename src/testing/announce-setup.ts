@@ -10,21 +10,16 @@ import {
   type ServiceResource,
   services,
 } from '../api/kubernetes/index.ts'
-import {
-  type Layer2Options,
-  Layer2Protocol,
-} from '../control/speaker/layer2/index.ts'
-import {
-  SpeakerController,
-  type SpeakerOptions,
-} from '../control/speaker/announce/index.ts'
+import { SpeakerController, type SpeakerOptions } from '../control/speaker/announce/index.ts'
+import type { Layer2Protocol } from '../control/speaker/layer2/index.ts'
 import type { Config } from '../core/config/index.ts'
 import { anAdvertisement, aPool, NODES } from './cluster-state.ts'
-import { FakeClock } from './fake-clock.ts'
-import { FakeKube, FakeRecorder } from './fake-kube.ts'
-import { FakeLog } from './fake-log.ts'
-import { FakeMetrics } from './fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from './fake-speaker.ts'
+import type { FakeClock } from './fake-clock.ts'
+import { FakeKube, type FakeRecorder } from './fake-kube.ts'
+import type { FakeLog } from './fake-log.ts'
+import type { FakeMetrics } from './fake-metrics.ts'
+import { type FakeInterfaces, FakeMembership, type FakeResponder } from './fake-speaker.ts'
+import { startLayer2 } from './layer2-setup.ts'
 
 export const NAMESPACED = { namespace: 'default' }
 
@@ -69,6 +64,8 @@ export interface Bench {
   clock: FakeClock
   speaker: SpeakerController
   layer2: Layer2Protocol
+  /** Stops the tasks of layer 2. */
+  stop: () => void
   /** Lets the queue run empty. */
   settle: () => Promise<void>
 }
@@ -80,7 +77,6 @@ export async function bench(
   change: Partial<SpeakerOptions> & {
     members?: string[] | undefined
     joined?: boolean
-    layer2?: Partial<Layer2Options>
     bgp?: SpeakerOptions['protocols'][number]
   } = {},
 ) {
@@ -90,29 +86,11 @@ export async function bench(
   kube.put(endpointSlices, slice('web', ['node-a']))
   const membership = new FakeMembership('members' in change ? change.members : NODES)
   membership.joined = change.joined ?? true
-  const parts = {
-    kube,
-    membership,
-    responder: new FakeResponder(),
-    interfaces: new FakeInterfaces('eth0', 'eth1'),
-    recorder: new FakeRecorder(),
-    metrics: new FakeMetrics(),
-    log: new FakeLog(),
-    clock: new FakeClock(),
-  }
-  const layer2 = new Layer2Protocol({
-    node: 'node-a',
-    responder: parts.responder,
-    interfaces: parts.interfaces,
-    membership: parts.membership,
-    ...change.layer2,
-  })
+  const parts = startLayer2({ kube, membership, services: kube.informer(services) })
+  const { layer2 } = parts
   const speaker = new SpeakerController({
-    node: 'node-a',
-    services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
     nodes: kube.informer(nodes),
-    lifecycle: startLifecycle({ membership, clock: parts.clock }),
     protocols: change.bgp ? [change.bgp, layer2] : [layer2],
     plan: { ignoreExcludeLb: false, lbClass: '' },
     hash: sha256,

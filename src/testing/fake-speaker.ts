@@ -19,12 +19,37 @@ import type {
 } from '../ports/index.ts'
 import { type PeerFacts, silent } from '../ports/index.ts'
 
-export class FakeResponder implements Layer2Responder {
+/** ARP and NDP of other hosts, as the test defines it. */
+export class FakeClaims implements AddressClaims {
+  readonly reannounced: string[] = []
+  /** The MAC addresses that reply to a request for an address. */
+  readonly owners = new Map<string, readonly Mac[]>()
+  readonly #listeners = new Listeners<AddressClaim>()
+
+  onClaim(listener: (claim: AddressClaim) => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  reannounce(address: Address): void {
+    this.reannounced.push(formatAddress(address))
+  }
+
+  async whoHas(address: Address): Promise<readonly Mac[]> {
+    return this.owners.get(formatAddress(address)) ?? []
+  }
+
+  receive(claim: AddressClaim): void {
+    this.#listeners.notify(claim)
+  }
+}
+
+export class FakeResponder extends FakeClaims implements Layer2Responder {
   /**
    * The table of the last update: `ADDRESS`, with interfaces as in `ADDRESS eth0,eth1` unless it is announced on all,
    * and with previous owners as in `ADDRESS after node-b`.
    */
   table: string[] = []
+  rows: readonly AnnouncedAddress[] = []
   previousOwners: string[] = []
   updates = 0
   /** While true, updates fail. */
@@ -37,12 +62,23 @@ export class FakeResponder implements Layer2Responder {
     return () => {}
   }
 
+  repeat(): void {}
+
+  async findUnanswered(): Promise<readonly Address[]> {
+    return []
+  }
+
+  async releaseAddresses(): Promise<{ readonly released: Promise<void> }> {
+    return { released: Promise.resolve() }
+  }
+
   async update(table: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Promise<void> {
     this.updates++
     if (this.fail) throw new Error('the responder is gone')
     this.previousOwners = previousOwners.map(
       ({ node, addresses }) => `${node} ${addresses.map(formatAddress).join(',')}`,
     )
+    this.rows = table
     const sorted = table.toSorted((a, b) => compareAddresses(a.address, b.address))
     this.table = sorted.map(({ address, interfaces, previousOwners: after = [] }) => {
       const names = interfaces === 'all' ? '' : ` ${[...interfaces].sort().join(',')}`
@@ -80,6 +116,11 @@ export class FakeMembership implements Membership {
 
   livenessOf(node: string): SpeakerLiveness {
     return this.members()?.has(node) === false ? 'dead' : 'alive'
+  }
+
+  /** The name of a node also serves as its MAC. */
+  speakerOf(mac: Mac): string | undefined {
+    return this.#members?.has(mac) ? mac : undefined
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {
@@ -190,33 +231,6 @@ export function anInterface(name: string, change: Partial<NetworkInterface> = {}
   return { index: 1, name, mac, up: true, carrier: true, broadcast: true, noArp: false, addresses: [], ...change }
 }
 
-/** ARP and NDP of other hosts, as the test defines it. */
-export class FakeClaims implements AddressClaims {
-  readonly reannounced: string[] = []
-  /** The MAC addresses that reply to a request for an address. */
-  readonly owners = new Map<string, readonly Mac[]>()
-  #listener: ((claim: AddressClaim) => void) | undefined
-
-  onClaim(listener: (claim: AddressClaim) => void): () => void {
-    this.#listener = listener
-    return () => {
-      this.#listener = undefined
-    }
-  }
-
-  reannounce(address: Address): void {
-    this.reannounced.push(formatAddress(address))
-  }
-
-  async whoHas(address: Address): Promise<readonly Mac[]> {
-    return this.owners.get(formatAddress(address)) ?? []
-  }
-
-  receive(claim: AddressClaim): void {
-    this.#listener?.(claim)
-  }
-}
-
 /** Watches that are behind after a failure or a reconnect, until the test lets them catch up. */
 export class FakeWatches implements Watches {
   reconnects = 0
@@ -258,6 +272,10 @@ export function startLifecycle(
     node: 'node-a',
     interfaces: new FakeInterfaces(),
     watches: new FakeWatches(),
+    hasLostAddress: () => false,
+    hasLostCarrier: () => false,
+    hasLostRouters: () => false,
+    holdDownMs: 0,
     log: silent,
     ...options,
   })
@@ -268,12 +286,19 @@ export function startLifecycle(
 /** A lifecycle whose conduct the test sets. */
 export class FakeLifecycle {
   conduct: Conduct = { ...STARTING, name: 'Active' }
+  readonly announceAgain = new Listeners()
   readonly #listeners = new Listeners()
 
   set(change: Partial<Conduct>): this {
     this.conduct = { ...this.conduct, ...change }
     this.#listeners.notify()
     return this
+  }
+
+  send(): void {}
+
+  onAnnounceAgain(listener: () => void): () => void {
+    return this.announceAgain.add(listener)
   }
 
   subscribe(_parts: unknown, listener: () => void): () => void {

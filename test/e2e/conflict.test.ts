@@ -1,6 +1,7 @@
 /** Another host uses the address of a Service: the speaker reports the conflict, and the address keeps its owner. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { metricsOf } from '../framework/lab/commands.ts'
@@ -10,6 +11,8 @@ import { POOL_SIX, serviceYaml } from '../framework/workloads/index.ts'
 const skip = whyNoLab() ?? false
 const CLAIMANT = fileURLToPath(new URL('claimant.ts', import.meta.url))
 const IPV6 = 'ipFamilies: [IPv6]'
+/** The longest pause between two repetitions in the first 36 s. */
+const REPETITION_MS = 12_000
 
 interface Claimed {
   readonly address: string
@@ -85,7 +88,7 @@ describe('an address conflict with another host', { skip }, () => {
     six: (address: string) => [process.execPath, CLAIMANT, lab.client.mac, address],
   }
   for (const name of ['web', 'six'] as const)
-    test(`a conflict for ${name} is reported in event, log and metric, and hosts learn the owner again`, async () => {
+    test(`a conflict for ${name} is reported in event, log and metric`, async () => {
       const of = await claimed(name)
       const { address, owner } = of
       const claim = () => lab.client.exec(announcements[name](address))
@@ -96,12 +99,23 @@ describe('an address conflict with another host', { skip }, () => {
         return (await learnedMac(address)) === lab.client.mac
       }, 'the router to learn the other host')
       await isReported(name, of, claim)
-      await waitFor(
-        async () => (await learnedMac(address)) === lab.node(owner).mac,
-        'the router to learn the owner again',
-      )
       assert.equal(await lab.owner(address), owner)
     })
+
+  test('when the address is moved to another host, clients move once, and outlast the old Service', async () => {
+    const { address } = await claimed('web')
+    await lab.client.exec(['ip', 'addr', 'add', `${address}/32`, 'dev', 'eth0'])
+    // A speaker repeats its announcements for two minutes after a restart, as these have had.
+    for (let second = 0; second < 5; second++) {
+      await lab.client.exec(announcements.web(address))
+      await sleep(1000)
+    }
+    for (const endMs = Date.now() + REPETITION_MS; Date.now() < endMs; await sleep(200))
+      assert.equal(await learnedMac(address), lab.client.mac)
+    await lab.kubectl(['delete', 'service', 'web'])
+    const { stderr } = await lab.router.exec(['timeout', '5', 'bash', '-c', `echo > /dev/tcp/${address}/80`])
+    assert.match(stderr, /Connection refused/, 'the new host answers')
+  })
 
   test("another host's duplicate address detection fails for an announced address, and is reported", async () => {
     const of = await claimed('probed')

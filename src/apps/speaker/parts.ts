@@ -2,6 +2,7 @@
 
 import { DataPlaneDetector, httpGet } from '../../control/shared/data-plane/index.ts'
 import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
+import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
 import { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import { isKubeProxy } from '../../core/data-plane.ts'
 import { StateAnnotations } from '../feature.ts'
@@ -10,7 +11,6 @@ import { composeBlockedChecks } from './blocked-checks.ts'
 import { cachesOf } from './caches.ts'
 import { readDuration } from './flags.ts'
 import { readHealthAddress } from './health-address.ts'
-import { composeLayer2 } from './layer2.ts'
 import { composeMembership } from './membership.ts'
 import type { SpeakerPlatform } from './platform.ts'
 
@@ -57,13 +57,24 @@ export function composeParts(platform: SpeakerPlatform) {
       isKubeProxy(dataPlane.current()) && membership.reports().get(flags['node-name'])?.forwarding === 'confirmed',
     clock,
   })
-  const layer2Side = composeLayer2(platform, {
+  const layer2Side = composeLayer2({
+    node: flags['node-name'],
     responder,
+    interfaces: responder,
     membership,
     verdicts,
     services: caches.services,
+    watches: platform.informers,
     excludes,
     lifecycle,
+    quietMs: readDuration(flags, 'quiet-takeover'),
+    detectionMs: readDuration(flags, 'failure-detection-time'),
+    keepsConnections: flags['keep-connections-port'] !== 0,
+    repliesWithPreviousMac: flags['reply-with-previous-mac'],
+    recorder: platform.recorder,
+    metrics: platform.metrics,
+    clock,
+    log,
   })
   return {
     ...platform,

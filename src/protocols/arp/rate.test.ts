@@ -112,7 +112,7 @@ test('at most 9 frames in a second while a link flaps and another host claims an
 /** Asks for late repetitions every second, as the main thread does. */
 function repeatAll({ responder, run }: ReturnType<typeof aResponder>, fromMs: number, untilMs: number): void {
   for (let now = fromMs; now < untilMs; now += 1000) {
-    responder.repeat('all', now)
+    responder.repeat([...responder.addresses.keys()], now)
     run(now, now + 1000)
   }
 }

@@ -177,8 +177,8 @@ export class ResponderClient
     this.#thread.post({ kind: 'reannounce', key: keyOf(address) })
   }
 
-  repeat(addresses: readonly Address[] | 'all'): void {
-    this.#thread.post({ kind: 'repeat', keys: addresses === 'all' ? addresses : addresses.map(keyOf) })
+  repeat(addresses: readonly Address[]): void {
+    this.#thread.post({ kind: 'repeat', keys: addresses.map(keyOf) })
   }
 
   /** Queries again if nobody answers: a frame may be lost. */

@@ -20,7 +20,7 @@ export type ToWorker =
   /** With an id on the last part of an update, which is then confirmed. */
   | { readonly kind: 'change'; readonly change: TableChange; readonly id?: number }
   | { readonly kind: 'reannounce'; readonly key: Key }
-  | { readonly kind: 'repeat'; readonly keys: readonly Key[] | 'all' }
+  | { readonly kind: 'repeat'; readonly keys: readonly Key[] }
   | { readonly kind: 'query'; readonly key: Key; readonly interface: string }
   | { readonly kind: 'probe'; readonly family: Family; readonly link: number; readonly frame: Uint8Array }
   | { readonly kind: 'scan'; readonly id: number; readonly link: number; readonly keys: readonly Key[] }

@@ -240,9 +240,9 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#noteFailures()
   }
 
-  #repeat(keys: readonly Key[] | 'all', now: number): void {
-    this.#arp.repeat(keys === 'all' ? keys : keys.filter(isIPv4), now)
-    this.#ndp.repeat(keys === 'all' ? keys : keys.filter(isIPv6), now)
+  #repeat(keys: readonly Key[], now: number): void {
+    this.#arp.repeat(keys.filter(isIPv4), now)
+    this.#ndp.repeat(keys.filter(isIPv6), now)
   }
 
   #release(now: number): void {

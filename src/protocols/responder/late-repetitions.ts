@@ -4,8 +4,10 @@
  */
 import type { Due } from './gratuitous-schedule.ts'
 
-/** The main thread asks every second. If it stops, it has doubts or stands still, and all that waits is dropped. */
-const REQUEST_VALID_MS = 1500
+/** The main thread asks at this interval. */
+export const REPETITION_INTERVAL_MS = 1000
+/** If the main thread stops asking, it has doubts or stands still, and all that waits is dropped. */
+const REQUEST_VALID_MS = 1.5 * REPETITION_INTERVAL_MS
 
 export class LateRepetitions<K> {
   readonly #link: number

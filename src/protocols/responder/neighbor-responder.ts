@@ -126,13 +126,9 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  /** See `GratuitousRepetitions`. An interim owner repeats nothing. */
-  repeat(keys: readonly K[] | 'all', nowMs: number): void {
-    const wanted = keys === 'all' ? [...this.#addresses.keys()] : keys
-    for (const index of this.#open.keys()) {
-      const own = wanted.filter(key => this.takeovers.previousMac(index, this.#addresses.get(key)) === undefined)
-      this.#outbox.repeat(index, own, nowMs)
-    }
+  /** See `GratuitousRepetitions`. */
+  repeat(keys: readonly K[], nowMs: number): void {
+    for (const index of this.#open.keys()) this.#outbox.repeat(index, keys, nowMs)
   }
 
   /**

@@ -105,6 +105,7 @@ guarantee('served', (breaks, holds) => {
   ]
   holds('a client that was cut off for 40 s waits 20 s for a repetition', missed(70))
   breaks('it waits 40 s', missed(90))
+  breaks('it waits 40 s for the last of two nodes', missed(90), { nodes: [first, second] })
   breaks('the partition had not made a second owner', [split])
   breaks('one healthy node sends no route', [announced(1, first, second)], { protocol: 'bgp' })
   const edge = { protocol: 'bgp', bgpNodes: [first] } as const

@@ -85,10 +85,17 @@ function withCacheMs(failoverMs: number, run: Run, address: string, first: Momen
   const failedMs = Math.max(run.moments[served + 1]!.clockMs, first.clockMs - boundMs('neighbor-cache'))
   if (!mayHaveMissedPackets(momentsAround(run, failedMs, last), address)) return failoverMs
   const outage = run.moments.slice(run.moments.indexOf(first), run.moments.indexOf(last) + 1)
-  const repeats = last.announcers[address]!.some(node => outage.every(moment => isSureOwner(node, moment, run)))
+  const isSure = (node: string) => outage.every(moment => isSureOwner(node, moment, run))
+  const repeats = last.announcers[address]!.some(isSure) || isOnlyOneNodeLost(momentsAround(run, failedMs, last))
   // Each repetition comes half as late again as the one before.
   const repetitionMs = failoverMs + (first.clockMs - run.moments[served + 1]!.clockMs) / 2
   return Math.min(boundMs('neighbor-cache'), repeats ? repetitionMs : Infinity)
+}
+
+/** The others have kept their links and have no rival, so they repeat without the API server or a majority. */
+function isOnlyOneNodeLost(recent: readonly Moment[]): boolean {
+  const [loss, ...others] = faultsIn(recent).filter(({ on }) => on.join() !== 'client')
+  return others.length === 0 && loss?.on.length === 1 && !recent.at(-1)!.faults.hasLink(loss.on[0]!)
 }
 
 function isSureOwner(node: string, moment: Moment, { options, apiNode }: Run): boolean {

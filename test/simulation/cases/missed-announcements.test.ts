@@ -35,6 +35,28 @@ for (const [nodes, kind, apiNode] of [
     }
   })
 
+for (const [nodes, kind, apiNode] of [
+  [2, 'reboot', undefined],
+  [2, 'node-hangs', 'node1'],
+  [3, 'reboot', 'node1'],
+] as const)
+  test(`a client that misses 15 s follows ${kind} of one of ${nodes} nodes${apiNode ? ', and API' : ''}`, async () => {
+    const trial = await Trial.start(nodes, { services, apiNode })
+    trial.fault(kind, ['node1'])
+    await trial.during(15_000, 'partition', ['client'], trial.nodes)
+    await trial.within(6000, () => usesOnly(trial, trial.except('node1')))
+  })
+
+test('two nodes that only miss each other move no client by their late repetitions', async () => {
+  for (const seed of [1, 2, 3]) {
+    const trial = await Trial.start(2, { services, seed })
+    trial.fault('partition', ['node1'], ['node2'])
+    await trial.world.run(14_500)
+    const used = trial.used.join()
+    await trial.throughout(30_000, () => trial.used.join() === used)
+  }
+})
+
 for (const kind of ['reboot', 'node-drained'] as const)
   test(`a client that is cut off for 30 s follows a ${kind} within 8 s`, async () => {
     const trial = await Trial.start(3, { services })
@@ -79,7 +101,8 @@ test('the intervals grow, and the repetitions end after two minutes', async () =
 
 test('a new owner repeats nothing while its watches are behind, and makes up for it afterwards', async () => {
   const trial = await Trial.start(3, { services })
-  trial.fault('reboot', ['node1'])
+  trial.fault('node-drained', ['node1'])
+  await trial.world.run(1000)
   const reconnect = trial.fault('api-unreachable', ['node2'])
   await trial.world.run(14_500)
   const times = broadcastsOf(trial, 'node2')
@@ -110,7 +133,13 @@ test('of two nodes, one that only sends does not have the last word', async () =
     const trial = await Trial.start(2, { services, seed })
     trial.fault('one-way-loss', ['node1', 'client'], ['node2'])
     await trial.world.run(16_000)
-    await trial.throughout(10_000, () => usesOnly(trial, ['node1']))
+    // node2 takes node1 for dead, and repeats twice in this time. node1 has the client back 50 ms later.
+    let awayMs = 0
+    trial.world.every(1, () => {
+      if (!usesOnly(trial, ['node1'])) awayMs++
+    })
+    await trial.world.run(10_000)
+    assert.ok(awayMs <= 2 * 55, `${awayMs} ms`)
   }
 })
 

@@ -52,7 +52,10 @@ function stateLines(views: readonly ServiceView[]): string[] {
   const known = views.filter(({ speaker }) => speaker.state !== undefined)
   const groups = groupBy(known, ({ speaker, verdict }) => [speaker.state, verdict?.role].filter(Boolean).join(', '))
   const entries = [...groups].map(([state, group]) => `${group.map(({ node }) => node).join(', ')}: ${state}`)
-  return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`]
+  const clients = known.flatMap(({ node, verdict }) =>
+    verdict?.clients ? `  ${node} says: ${verdict.clients.message}` : [],
+  )
+  return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`, ...clients]
 }
 
 function explainedText(explained: Explained): string {

@@ -13,10 +13,9 @@ import {
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Layer2Role } from '../../../speaker-api/index.ts'
-import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
+import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome } from './protocol.ts'
 import type { Report } from './report.ts'
-import type { ElectionOutcome } from '../layer2/role.ts'
 
 export const DELETED: Reason = {
   code: 'serviceDeleted',
@@ -101,6 +100,10 @@ export class Announcements {
     const addresses = layer2?.current.get(service)?.addresses ?? []
     const roles = addresses.map(address => layer2?.protocol.roleOf?.(service, election, address).name)
     return roles.includes('Yielded') ? 'Yielded' : (roles[0] ?? 'Standby')
+  }
+
+  clientsOf(service: string): ClientsView | undefined {
+    return this.#decidedBy('layer2')?.protocol.clientsOf?.(service)
   }
 
   announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {

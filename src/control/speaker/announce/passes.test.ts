@@ -87,7 +87,7 @@ test('the others do not count on a speaker without pools, or whose responder fai
 })
 
 test('a node with a new local endpoint takes the address only after kube-proxy has had time', async () => {
-  const { kube, membership, responder, speaker, clock, settle } = await announcing()
+  const { kube, membership, responder, speaker, clock, settle, stop } = await announcing()
   for (const name of NODES) membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
   kube.put(endpointSlices, slice('web', ['node-b']))
   kube.put(services, service('web', ['192.168.1.240'], { externalTrafficPolicy: 'Local', healthCheckNodePort: 31_000 }))
@@ -97,6 +97,7 @@ test('a node with a new local endpoint takes the address only after kube-proxy h
   await clock.advanceAsync(NEW_ENDPOINT_MS)
   assert.deepEqual(responder.table, ['192.168.1.240'])
   kube.put(endpointSlices, slice('web', ['node-c']))
+  stop()
   await speaker.stop()
   kube.put(endpointSlices, slice('web', ['node-b']))
   assert.equal(clock.armed, 0)

@@ -6,7 +6,8 @@ import type {
   NotAnnounced,
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
-import type { ElectionOutcome, Role } from '../layer2/role.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
 
 /** A way to announce addresses to the network: BGP or layer 2. */
 export interface AnnounceProtocol {
@@ -22,6 +23,8 @@ export interface AnnounceProtocol {
   deleteBalancer(service: string): void
   /** Layer 2 only: what this node does for one address of the Service, and why. */
   roleOf?(service: string, election: ElectionOutcome, announced: AnnouncedAs): Role
+  /** Layer 2 only: where the clients are. Undefined if this node does not answer for the Service. */
+  clientsOf?(service: string): ClientsView | undefined
   /** Called before a commit if no decision is older than the last `prepare`. */
   finish?(state: ClusterState): void
   /** Applies the changes. If it rejects, the next commit tries again. */
@@ -35,4 +38,17 @@ export interface AnnounceProtocol {
 export interface AnnouncePlanner {
   /** How this node announces the Service, or why it does not. */
   shouldAnnounce(admitted: Admitted): Announcement | NotAnnounced
+}
+
+/** The result of the election for this node. */
+export interface ElectionOutcome {
+  readonly announces: boolean
+  /** Never empty. */
+  readonly reasons: () => readonly Reason[]
+}
+
+export interface Role {
+  readonly name: Layer2Role
+  /** A function, because the election's reasons need the order of all candidates, which takes long to compute. */
+  readonly reason: () => Reason
 }

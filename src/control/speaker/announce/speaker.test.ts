@@ -16,9 +16,9 @@ import {
   standingBy,
 } from '../../../testing/announce-setup.ts'
 import { anAdvertisement, aPool, NODES } from '../../../testing/cluster-state.ts'
-import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { anInterface } from '../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/layer2-setup.ts'
 import { FIRST, followingPool, SECOND } from '../../../testing/link-prefix.ts'
-import { Layer2Protocol } from '../layer2/index.ts'
 
 function withdrawals({ log }: Bench): unknown[] {
   return log.lines.filter(({ fields }) => fields.event === 'serviceWithdrawn').map(({ fields }) => fields.reason)
@@ -352,8 +352,7 @@ test('other interfaces replace the old ones', async () => {
 })
 
 test('an address of two Services is answered on the interfaces of both', async () => {
-  const responder = new FakeResponder()
-  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces: new FakeInterfaces('eth0') })
+  const { layer2, responder } = startLayer2({})
   const address = parseAddress('192.168.1.240')!
   const on = (interfaces: ReadonlySet<string> | 'all') => ({ pool: 'p', addresses: [{ address, interfaces }] })
   layer2.setBalancer('default/web', on(new Set(['eth0'])))

@@ -2,16 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { endpointSlices, nodes, services } from '../../../api/kubernetes/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Mac } from '../../../core/ip/index.ts'
 import { anAdvertisement, aPool, NODES } from '../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../testing/fake-speaker.ts'
-import { Layer2Protocol } from '../layer2/index.ts'
-import {  SpeakerController } from './index.ts'
+import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeInterfaces, FakeMembership } from '../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/layer2-setup.ts'
+import { SpeakerController } from './index.ts'
 
 /** A membership with held nodes and a minority, as with --hold-down and --require-majority. */
 class OpinionatedMembership extends FakeMembership {
@@ -41,22 +37,10 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     endpoints: [{ addresses: ['10.244.0.1'], nodeName: 'node-a' }],
   })
   const membership = new OpinionatedMembership(NODES)
-  const fakes = { membership, metrics: new FakeMetrics(), log: new FakeLog(), clock: new FakeClock() }
-  const changes = new Listeners()
-  let left: Reason | undefined
-  const layer2 = new Layer2Protocol({
-    node: 'node-a',
-    membership,
-    responder: new FakeResponder(),
-    interfaces: new FakeInterfaces('eth0'),
-    yielding: { reasonAgainst: () => left, subscribe: listener => changes.add(listener) },
-  })
+  const fakes = startLayer2({ membership, interfaces: new FakeInterfaces('eth0') })
   const speaker = new SpeakerController({
     ...fakes,
-    node: 'node-a',
-    recorder: new FakeRecorder(),
-    lifecycle: startLifecycle(fakes),
-    protocols: [layer2],
+    protocols: [fakes.layer2],
     hash: sha256,
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
@@ -79,13 +63,7 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     const { layer2, announced } = speaker.verdict('default/web')!
     return [layer2.announces, layer2.reasons.map(({ code }) => code), announced.layer2]
   }
-  /** Every address is left to another speaker for this reason, or none is. */
-  const leave = async (reason: Reason | undefined) => {
-    left = reason
-    changes.notify()
-    await settle()
-  }
-  return { speaker, membership, log: fakes.log, settle, load, decides, leave }
+  return { ...fakes, speaker, settle, load, decides }
 }
 
 test('a waiting speaker names the reason, and decides nothing', async () => {
@@ -135,13 +113,20 @@ test('an elected node whose interfaces are missing does not announce, and says w
 })
 
 test('an address left to another speaker during an outage is not announced, and log and verdict say why', async () => {
-  const { load, decides, leave, log } = await open()
+  const { load, decides, log, watches, responder, clock } = await open()
   await load()
-  await leave({ code: 'apiServerLost', message: 'node node-b answers' })
+  const mac = 'node-b' as Mac
+  watches.fail()
+  responder.owners.set('192.168.1.240', [mac])
+  responder.receive({ ip: '192.168.1.240', mac, interface: 'eth0', count: 1 })
+  await clock.advanceAsync(6000, 100)
+  assert.deepEqual(responder.table, [])
   assert.deepEqual(decides(), [false, ['apiServerLost', 'owner'], []])
-  const line = log.lines.find(({ fields }) => fields.reason === 'node node-b answers')
+  const line = log.lines.find(({ fields }) => String(fields.reason).startsWith('node node-b answers'))
   assert.equal(line?.fields.msg, 'LB IP is left to another speaker')
-  await leave(undefined)
+  watches.catchUp()
+  await clock.advanceAsync(500, 100)
+  assert.deepEqual(responder.table, ['192.168.1.240'])
   assert.deepEqual(decides(), [true, ['owner'], ['192.168.1.240']])
 })
 
@@ -151,4 +136,15 @@ test('the verdict says if BGP is not configured', async () => {
   assert.deepEqual(speaker.verdict('default/web')!.bgp.reasons, [
     { code: 'notOwner', message: 'neither peers nor advertisements of BGP are configured' },
   ])
+})
+
+test('the verdict and the log say where the clients are', async () => {
+  const { speaker, load, responder, clock, log } = await open()
+  await load()
+  await clock.advanceAsync(140_000, 1000)
+  assert.equal(speaker.verdict('default/web')!.clients?.at, 'here')
+  responder.receive({ ip: '192.168.1.240', mac: '02:00:00:00:00:09' as Mac, interface: 'eth0', count: 1 })
+  const message = 'clients are left with 02:00:00:00:00:09, which claims the address and is no speaker, for up to 130 s'
+  assert.deepEqual(speaker.verdict('default/web')!.clients, { at: 'elsewhere', message })
+  assert.equal(log.lines.at(-1)!.fields.clients, message)
 })

@@ -2,18 +2,19 @@ import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { services } from '../../../api/kubernetes/index.ts'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeClaims, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
-import { ConflictWatch, Layer2Protocol, REPEAT_MS, TAKEOVER_MS } from './index.ts'
+import type { FakeClock } from '../../../testing/fake-clock.ts'
+import type { FakeRecorder } from '../../../testing/fake-kube.ts'
+import type { FakeLog } from '../../../testing/fake-log.ts'
+import type { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { type FakeClaims, FakeLifecycle, type FakeWatches } from '../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/layer2-setup.ts'
+import { REPEAT_MS, TAKEOVER_MS } from './conflicts.ts'
+import type { Layer2Protocol } from './protocol.ts'
 
 const VIP = '192.168.1.240'
 const MAC = '02:00:00:00:00:09' as Mac
 /** Of another node's speaker. */
-const SPEAKER = '02:00:00:00:00:0b' as Mac
+const SPEAKER = 'node-b' as Mac
 const EVENT =
   `Warning addressConflict another host, ${MAC}, ` +
   `claims ${VIP} on interface "eth0" of node "node-a", which announces it`
@@ -24,52 +25,24 @@ let layer2: Layer2Protocol
 let recorder: FakeRecorder
 let metrics: FakeMetrics
 let log: FakeLog
-let watch: ConflictWatch
+let watches: FakeWatches
+let lifecycle: FakeLifecycle
+let stop: () => void
 /** How often all speakers were asked to announce again. */
 let requests: number
-let isBehind: boolean
-/** The Services whose late repetitions have begun. */
-let repeated: unknown[]
 
 beforeEach(() => {
-  const kube = new FakeKube()
-  for (const name of ['web', 'dns']) kube.put(services, { metadata: { name, namespace: 'default' } })
-  clock = new FakeClock()
-  claims = new FakeClaims()
-  recorder = new FakeRecorder()
-  metrics = new FakeMetrics()
-  log = new FakeLog()
   requests = 0
-  repeated = []
-  isBehind = false
-  const announceAgain = new Listeners()
-  layer2 = new Layer2Protocol({
-    node: 'node-a',
-    responder: new FakeResponder(),
-    interfaces: new FakeInterfaces('eth0'),
-  })
-  watch = new ConflictWatch({
-    node: 'node-a',
-    layer2,
-    claims,
-    repetitions: { begin: service => void repeated.push(service) },
-    services: kube.informer(services),
-    recorder,
-    metrics,
-    clock,
-    log,
-    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), members: () => new Set(['node-b']) },
-    watches: { isBehind: () => isBehind },
-    lifecycle: {
-      // The real one calls back at once when an earlier request is overdue.
-      send() {
-        requests++
-        announceAgain.notify()
-      },
-      onAnnounceAgain: listener => announceAgain.add(listener),
-    },
-  })
-  watch.start()
+  lifecycle = new FakeLifecycle()
+  // The real one calls back at once when an earlier request is overdue.
+  lifecycle.send = (input?: string) => {
+    if (input !== 'reannounce all speakers') return
+    requests++
+    lifecycle.announceAgain.notify()
+  }
+  const setup = startLayer2({ lifecycle })
+  ;({ clock, responder: claims, layer2, recorder, metrics, log, watches, stop } = setup)
+  for (const name of ['web', 'dns']) setup.kube.put(services, { metadata: { name, namespace: 'default' } })
 })
 
 function announce(service: string, ...ips: string[]): void {
@@ -80,16 +53,16 @@ function announce(service: string, ...ips: string[]): void {
 const hear = (ip = VIP, count = 1, mac = MAC) => claims.receive({ ip, mac, interface: 'eth0', count })
 const detected = () => metrics.series.get(`metallb_layer2_conflicts_detected{ip="${VIP}"}`)
 
-test('a claim by another host causes an event, a log line, a count and a new announcement', () => {
+test('a claim by another host causes an event, a log line and a count, but no announcement', () => {
   announce('default/web', VIP)
   clock.advance(TAKEOVER_MS)
   hear()
   assert.deepEqual(recorder.events, [])
   clock.advance(TAKEOVER_MS)
   assert.deepEqual(recorder.events, [EVENT])
-  assert.deepEqual(claims.reannounced, [VIP])
+  assert.deepEqual(claims.reannounced, [])
   assert.equal(detected(), 1)
-  const { level, fields } = log.lines[0]!
+  const { level, fields } = log.lines.at(-1)!
   assert.equal(level, 'warn')
   const { event, ip, senderMAC, interface: name, count, services: keys } = fields
   const expected = ['addressConflict', VIP, MAC, 'eth0', 1, ['default/web']]
@@ -108,8 +81,7 @@ test('a lasting conflict is reported once a minute with the number of claims, fo
   assert.equal(recorder.events.length, 1)
   clock.advance(1)
   assert.deepEqual([recorder.events.length, detected()], [2, 8])
-  assert.deepEqual(repeated, ['default/web'], 'only the first answer is repeated')
-  clock.advance(REPEAT_MS)
+  clock.advance(2 * REPEAT_MS)
   assert.deepEqual([recorder.events.length, clock.armed], [2, 0], 'it ends when the claims stop')
   hear()
   hear(VIP, 1, '02:00:00:00:00:0a' as Mac)
@@ -133,7 +105,7 @@ test('a claim by the next owner just before a takeover is no conflict, also if t
   layer2.deleteBalancer('default/web')
   hear()
   announce('default/web', VIP)
-  clock.advance(REPEAT_MS)
+  clock.advance(3 * REPEAT_MS)
   assert.deepEqual([recorder.events, detected(), clock.armed], [[], undefined, 0])
 })
 
@@ -152,8 +124,8 @@ test('claims of a flood of MACs arm no more than a thousand timers, and stop() l
   announce('default/web', VIP)
   clock.advance(TAKEOVER_MS)
   for (let i = 0; i < 5000; i++) hear(VIP, 1, `02:00:00:00:${(i >> 8).toString(16)}:${(i & 255).toString(16)}` as Mac)
-  assert.equal(clock.armed, 1000)
-  watch.stop()
+  assert.equal(clock.armed, 1000 + 1, 'the further one ticks for all clients')
+  stop()
   assert.equal(clock.armed, 0)
   hear()
   assert.equal(clock.armed, 0)
@@ -184,11 +156,11 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
 test('a speaker whose watches are behind answers the claim of another as soon as they have caught up', () => {
   announce('default/web', VIP)
   clock.advance(TAKEOVER_MS)
-  isBehind = true
+  watches.fail()
   hear(VIP, 1, SPEAKER)
   clock.advance(2 * TAKEOVER_MS)
   assert.deepEqual(claims.reannounced, [])
-  isBehind = false
+  watches.catchUp()
   clock.advance(500)
   assert.deepEqual(claims.reannounced, [VIP])
 })
@@ -214,8 +186,8 @@ test('a speaker that announces again while it yields a Service leaves out its ad
   hear(VIP, 1, SPEAKER)
   clock.advance(TAKEOVER_MS)
   layer2.deleteBalancer('default/web')
-  clock.advance(REPEAT_MS)
-  assert.deepEqual([claims.reannounced, clock.armed], [[VIP, '192.168.1.241'], 0])
+  clock.advance(3 * REPEAT_MS)
+  assert.deepEqual([claims.reannounced, clock.armed], [[VIP, '2001:db8::1', '192.168.1.241'], 0])
 })
 
 test('a claim on an interface on which the address is not announced is no conflict', () => {
@@ -227,4 +199,25 @@ test('a claim on an interface on which the address is not announced is no confli
   hear()
   clock.advance(TAKEOVER_MS)
   assert.equal(detected(), 1)
+})
+
+test('after a partition, a speaker announces again what it owns, unless it has stopped', () => {
+  announce('default/web', VIP)
+  lifecycle.announceAgain.notify()
+  layer2.deleteBalancer('default/web')
+  lifecycle.announceAgain.notify()
+  announce('default/web', VIP)
+  stop()
+  lifecycle.announceAgain.notify()
+  assert.deepEqual(claims.reannounced, [VIP])
+  assert.equal(log.lines.filter(({ fields }) => fields.event === 'announcedAgain').length, 1)
+})
+
+test('an address is defended once its takeover is over, even if its announcement has just changed', () => {
+  for (const defended of [[], [VIP]]) {
+    announce('default/web', VIP)
+    hear(VIP, 1, SPEAKER)
+    clock.advance(TAKEOVER_MS)
+    assert.deepEqual(claims.reannounced, defended)
+  }
 })

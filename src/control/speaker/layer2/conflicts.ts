@@ -1,5 +1,5 @@
 import { type ServiceResource, services as serviceType } from '../../../api/kubernetes/index.ts'
-import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
 import {
   type AddressClaim,
   type AddressClaims,
@@ -18,20 +18,18 @@ import {
   type Watches,
 } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
-import type { HangReturn } from './clients/index.ts'
+import { type ClientTracker, DURATIONS } from './clients/index.ts'
 import type { Layer2Protocol } from './protocol.ts'
-import type { Repetitions } from './clients/repetitions.ts'
 
 export interface ConflictWatchOptions {
   readonly node: string
   readonly layer2: Layer2Protocol
-  readonly claims: AddressClaims
-  readonly repetitions: Pick<Repetitions, 'begin'>
-  readonly hangReturn?: HangReturn
+  readonly claims: Pick<AddressClaims, 'onClaim'>
+  readonly clients: Pick<ClientTracker, 'send' | 'expectsClaim'>
   /** Tells whether a MAC belongs to another speaker. */
-  readonly membership?: SpeakerLookup & Partial<Members>
-  readonly lifecycle?: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
-  readonly watches?: Pick<Watches, 'isBehind'>
+  readonly membership: SpeakerLookup & Members
+  readonly lifecycle: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
+  readonly watches: Pick<Watches, 'isBehind'>
   readonly services: Informer<ServiceResource>
   readonly recorder: EventRecorder
   readonly metrics: Metrics
@@ -43,8 +41,8 @@ export interface ConflictWatchOptions {
  * During a takeover both speakers claim the address, for up to a second. So a claim is no conflict if this node got the
  * address less than this time ago, or loses it within this time.
  */
-export const TAKEOVER_MS = 2000
-/** A lasting conflict is reported and answered once in this time. RFC 5227 section 2.4 allows every 10 s. */
+export const TAKEOVER_MS = DURATIONS.handover
+/** A lasting conflict is reported once in this time. */
 export const REPEAT_MS = 60_000
 /** No event says that the watches have caught up, so an answer that waits for them looks this often. */
 const RECHECK_MS = 500
@@ -60,12 +58,14 @@ interface Conflict {
   timer: Timer
   /** The claim came from another speaker, and this one kept the address for longer than a takeover lasts. */
   isContested?: boolean
-  isAnswered?: boolean
+  claimedMs: number
+  /** When the claim was first reported as that of a speaker. */
+  firstReportMs?: number
 }
 
 /**
- * Reports when another host claims an address that this node announces, and announces the address again. Announces all
- * addresses again after a partition, in which such claims could not be heard.
+ * Reports when another host or speaker claims an address that this node announces. Whether gratuitous packets follow is
+ * decided in `clients/`.
  */
 export class ConflictWatch implements Task {
   readonly name = 'address conflicts'
@@ -78,7 +78,7 @@ export class ConflictWatch implements Task {
   readonly #holders = new Map<string, Map<string, number>>()
   readonly #addresses = new Map<string, readonly string[]>()
   readonly #conflicts = new Map<string, Conflict>()
-  #subscriptions: ((() => void) | undefined)[] = []
+  #subscriptions: (() => void)[] = []
 
   constructor(options: ConflictWatchOptions) {
     this.#options = options
@@ -87,17 +87,16 @@ export class ConflictWatch implements Task {
   }
 
   start(): void {
-    const { layer2, claims, lifecycle, hangReturn } = this.#options
+    const { layer2, claims, lifecycle } = this.#options
     this.#subscriptions = [
       layer2.onChange(service => this.#follow(service)),
       claims.onClaim(claim => this.#receive(claim)),
-      lifecycle?.onAnnounceAgain(() => this.#announceAll()),
-      hangReturn?.recalls.add(service => this.#announceService(service)),
+      lifecycle.onAnnounceAgain(() => this.#restartConflictsWithSpeakers()),
     ]
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe?.()
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     for (const { timer } of this.#conflicts.values()) timer.cancel()
     this.#conflicts.clear()
   }
@@ -114,22 +113,6 @@ export class ConflictWatch implements Task {
     return [...this.#holders.get(ip)!.keys()]
   }
 
-  #announceService(service: string): void {
-    const { layer2, claims, repetitions } = this.#options
-    for (const address of layer2.addressesOf(service)) claims.reannounce(address)
-    repetitions.begin(service)
-  }
-
-  #announceAll(): void {
-    const { claims, hangReturn, log } = this.#options
-    const ips = [...this.#holders.keys()].filter(ip => !this.#servicesOf(ip).every(key => hangReturn?.suppresses(key)))
-    if (ips.length === 0) return
-    for (const ip of ips) claims.reannounce(parseAddress(ip)!)
-    const msg = 'another node may have announced service IPs of this one, announcing them again'
-    log.info({ event: 'announcedAgain', addresses: ips.length, msg })
-    this.#restartConflictsWithSpeakers()
-  }
-
   /**
    * Announcing everything again has answered the claims of other speakers. Their next claim may come from a new fault,
    * so it must not wait for `REPEAT_MS`.
@@ -137,7 +120,7 @@ export class ConflictWatch implements Task {
   #restartConflictsWithSpeakers(): void {
     const { membership, clock } = this.#options
     for (const [key, conflict] of this.#conflicts) {
-      if (membership?.speakerOf?.(conflict.claim.mac) === undefined) continue
+      if (membership.speakerOf?.(conflict.claim.mac) === undefined) continue
       conflict.claim = { ...conflict.claim, count: 0 }
       conflict.timer.cancel()
       conflict.timer = clock.after(TAKEOVER_MS, () => this.#timeout(key))
@@ -157,8 +140,8 @@ export class ConflictWatch implements Task {
     if (after.length === 0) this.#addresses.delete(service)
     else this.#addresses.set(service, after)
     // Clients may have heard this node last, and the other speaker does not learn that this one gives up. This comes
-    // last, because the lifecycle may call `#announceAll` at once.
-    if (ended.some(({ isContested }) => isContested)) lifecycle?.send('reannounce all speakers')
+    // last, because the lifecycle may call back at once.
+    if (ended.some(({ isContested }) => isContested)) lifecycle.send('reannounce all speakers')
   }
 
   /** Returns the conflicts that end because no Service has the address any more. */
@@ -194,11 +177,29 @@ export class ConflictWatch implements Task {
   #receive(claim: AddressClaim): void {
     const heldMs = this.#heldMs(claim.ip)
     if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
+    const { clients, clock } = this.#options
+    if (!this.#mayBeSpeaker(claim)) clients.send(this.#servicesOf(claim.ip), { kind: 'host claimed', mac: claim.mac })
     const key = `${claim.ip} ${claim.mac}`
     const known = this.#conflicts.get(key)
-    if (known !== undefined) known.claim = { ...claim, count: known.claim.count + claim.count }
-    else if (this.#conflicts.size < MAX_CONFLICTS)
-      this.#conflicts.set(key, { claim, timer: this.#options.clock.after(TAKEOVER_MS, () => this.#timeout(key)) })
+    if (known !== undefined) this.#renew(known, claim)
+    else if (this.#conflicts.size < MAX_CONFLICTS) {
+      const timer = clock.after(TAKEOVER_MS, () => this.#timeout(key))
+      this.#conflicts.set(key, { claim, claimedMs: clock.monotonic(), timer })
+    }
+  }
+
+  /**
+   * A speaker that hears nothing takes this one for dead, and repeats its claims at growing intervals. It may not hear
+   * the clients either, so each such repetition is reported at once.
+   */
+  #renew(conflict: Conflict, claim: AddressClaim): void {
+    const { clock, watches } = this.#options
+    const nowMs = clock.monotonic()
+    const { claimedMs, firstReportMs = -Infinity, isContested } = conflict
+    const isRepetition = nowMs - claimedMs >= TAKEOVER_MS && nowMs - firstReportMs <= DURATIONS.series
+    conflict.claim = { ...claim, count: conflict.claim.count + claim.count }
+    conflict.claimedMs = nowMs
+    if (isContested && isRepetition && !watches.isBehind()) this.#reportRival(conflict)
   }
 
   /** The time for a takeover is over, or the pause after a report. */
@@ -210,32 +211,39 @@ export class ConflictWatch implements Task {
       return
     }
     const { membership, watches, clock } = this.#options
-    const speaker = membership?.speakerOf?.(claim.mac)
+    const speaker = membership.speakerOf?.(claim.mac)
     conflict.isContested = speaker !== undefined
     // The other speaker may have newer objects and be right. So this one defends the address only when its own watches
     // have caught up.
-    const waits = speaker !== undefined && watches?.isBehind() && membership?.members?.()?.has(speaker)
+    const waits = speaker !== undefined && watches.isBehind() && membership.members()?.has(speaker)
     conflict.timer = clock.after(waits ? RECHECK_MS : REPEAT_MS, () => this.#timeout(key))
     if (waits) return
     conflict.claim = { ...claim, count: 0 }
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
     if (speaker === undefined) this.#report(claim)
-    this.#answer(conflict)
+    if (this.#mayBeSpeaker(claim)) this.#reportRival(conflict)
   }
 
   #isFromHang({ ip, mac }: AddressClaim): boolean {
-    const { membership, hangReturn } = this.#options
-    const speaker = membership?.speakerOf?.(mac)
-    return speaker !== undefined && this.#servicesOf(ip).every(service => hangReturn?.explainsClaim(service, speaker))
+    const { membership, clients } = this.#options
+    const speaker = membership.speakerOf?.(mac)
+    return speaker !== undefined && this.#servicesOf(ip).every(service => clients.expectsClaim(service, speaker))
   }
 
-  /** Only the first answer is repeated. In a lasting conflict, each repetition would move the clients once more. */
-  #answer(conflict: Conflict): void {
-    const { claims, repetitions } = this.#options
-    const { ip } = conflict.claim
-    claims.reannounce(parseAddress(ip)!)
-    if (!conflict.isAnswered) for (const service of this.#servicesOf(ip)) repetitions.begin(service)
-    conflict.isAnswered = true
+  /** Upstream's speakers publish no MACs, so while one of them is a member, any host may be that speaker. */
+  #mayBeSpeaker({ mac }: AddressClaim): boolean {
+    const { node: self, membership } = this.#options
+    if (membership.speakerOf?.(mac) !== undefined) return true
+    return [...(membership.members() ?? [])].some(node => node !== self && membership.macsOf?.(node).length === 0)
+  }
+
+  #reportRival(conflict: Conflict): void {
+    const { membership, clients, clock } = this.#options
+    const { ip, mac } = conflict.claim
+    const speaker = membership.speakerOf?.(mac) ?? mac
+    const isFirst = conflict.firstReportMs === undefined
+    conflict.firstReportMs ??= clock.monotonic()
+    clients.send(this.#servicesOf(ip), { kind: 'speaker claimed', speaker, isFirst })
   }
 
   #report({ ip, mac, interface: name, count }: AddressClaim): void {

@@ -1,6 +1,2 @@
-export { Repetitions } from './clients/repetitions.ts'
-export * from './conflicts.ts'
-export * from './protocol.ts'
-export { ShortOutages } from './short-outages.ts'
-export { UnansweredAddresses } from './unanswered.ts'
-export * from './yielding.ts'
+export { composeLayer2, type Layer2Side, type Layer2SideOptions } from './compose.ts'
+export type { Layer2Protocol } from './protocol.ts'

@@ -6,11 +6,11 @@ import { arpIneligible } from '../../../protocols/ethernet/index.ts'
 
 export interface LinkOptions {
   readonly interfaces: Interfaces
-  /** Interfaces on which nothing is announced (`excludel2.yaml`). Default none. */
-  readonly excludes?: (name: string) => boolean
+  /** Interfaces on which nothing is announced (`excludel2.yaml`). */
+  readonly excludes: (name: string) => boolean
 }
 
-export function localInterfaces({ interfaces, excludes = () => false }: LinkOptions): LocalInterface[] {
+export function localInterfaces({ interfaces, excludes }: LinkOptions): LocalInterface[] {
   const links = interfaces.current()
   const nameOf = (wanted?: number) => (wanted ? links.find(({ index }) => index === wanted)?.name : undefined)
   return links
@@ -23,7 +23,7 @@ export function localInterfaces({ interfaces, excludes = () => false }: LinkOpti
  * in a subnet. That leaves out the interfaces of Pods, of which hundreds may come and go. If the node has only host
  * addresses (/32 or /128), every interface with such an address counts.
  */
-export function uplinkMacs({ interfaces, excludes = () => false }: LinkOptions, named: readonly string[]): Mac[] {
+export function uplinkMacs({ interfaces, excludes }: LinkOptions, named: readonly string[]): Mac[] {
   const answering = interfaces.current().filter(link => arpIneligible(link, excludes) === undefined)
   const isInSubnet = ({ addresses }: NetworkInterface) => addresses.some(hasSubnet)
   const hasAddress = ({ addresses }: NetworkInterface) => addresses.some(({ address }) => !isLinkLocal(address))

@@ -3,22 +3,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
 import { sleep } from '../../../ports/index.ts'
-import { announcing, bench, config } from '../../../testing/announce-setup.ts'
+import { config } from '../../../testing/announce-setup.ts'
 import { aClusterState, anAdvertisement } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { anInterface, FakeInterfaces, FakeLifecycle, FakeResponder } from '../../../testing/fake-speaker.ts'
-import type { QuietTakeovers } from './clients/index.ts'
-import { type Layer2Options, Layer2Protocol } from './protocol.ts'
+import { anInterface, FakeInterfaces, FakeLifecycle } from '../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/layer2-setup.ts'
+import type { Layer2SideOptions } from './compose.ts'
 
 const IP = '192.168.1.240'
 
-function open(options: Partial<Layer2Options> = {}) {
-  const responder = new FakeResponder()
-  const interfaces = new FakeInterfaces('eth0', 'eth1', 'eth2')
-  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, ...options })
+function open(options: Partial<Layer2SideOptions> = {}) {
+  const { layer2, responder, interfaces, membership } = startLayer2({
+    interfaces: new FakeInterfaces('eth0', 'eth1', 'eth2'),
+    ...options,
+  })
   /** Without names, on all interfaces. Returns the responder's table. */
   const announce = async (service: string, ...names: string[]) => {
     const interfaces = names.length === 0 ? 'all' : new Set(names)
@@ -27,20 +26,8 @@ function open(options: Partial<Layer2Options> = {}) {
     await layer2.commit()
     return responder.table
   }
-  return { layer2, responder, interfaces, announce }
+  return { layer2, responder, interfaces, membership, announce }
 }
-
-test('an address that is left to another speaker leaves the table, and returns afterwards', async () => {
-  const listeners = new Listeners()
-  let reason: Reason | undefined
-  const yielding = { reasonAgainst: () => reason, subscribe: (listener: () => void) => listeners.add(listener) }
-  const { responder, settle } = await announcing({ layer2: { yielding } })
-  for (reason of [{ code: 'apiServerLost', message: 'node-b answers' }, undefined] as const) {
-    listeners.notify()
-    await settle()
-    assert.deepEqual(responder.table, reason ? [] : [IP])
-  }
-})
 
 test('a speaker that stops answers until its addresses are taken over', async () => {
   const { layer2, responder, announce } = open()
@@ -61,26 +48,17 @@ test('a paused link is left out also where an advertisement names it', async () 
   assert.deepEqual(await announce('web', 'eth0', 'eth1'), [`${IP} eth1`])
 })
 
-test('a shared address is answered everywhere if one Service wants that, and quietly only if all do', async () => {
-  const takeovers: Partial<QuietTakeovers> = {
-    previousMacsOf: () => undefined,
-    previousOwnersOf: service => ['node-b', `node-of-${service}`],
-    previousOwners: () => [],
-    isReclaimed: () => false,
-    committed: () => {},
-  }
-  const { announce } = open({ takeovers: takeovers as QuietTakeovers })
-  assert.deepEqual(await announce('web', 'eth0'), [`${IP} eth0 after node-b,node-of-web`])
-  assert.deepEqual(await announce('dns'), [`${IP} after node-b`])
-  assert.deepEqual(await announce('ntp', 'eth1'), [`${IP} after node-b`])
+test('a shared address is answered everywhere if one Service wants that', async () => {
+  const { announce } = open()
+  assert.deepEqual(await announce('web', 'eth0'), [`${IP} eth0`])
+  assert.deepEqual(await announce('dns'), [IP])
+  assert.deepEqual(await announce('ntp', 'eth1'), [IP])
 })
 
 test('the others learn at once which links work, and the MACs of uplinks but not of Pods', () => {
-  const told: { usable?: readonly string[]; macs?: readonly Mac[] } = {}
-  const { layer2, interfaces } = open({
-    excludes: name => name === 'excluded',
-    membership: { publish: usable => Object.assign(told, { usable }), identify: macs => Object.assign(told, { macs }) },
-  })
+  const told: (readonly Mac[])[] = []
+  const { layer2, interfaces, membership } = open({ excludes: name => name === 'excluded' })
+  Object.assign(membership, { identify: (macs: Mac[]) => told.push(macs) })
   const link = (name: string, ...ips: string[]) =>
     anInterface(name, { mac: name as Mac, addresses: ips.map(ip => ({ address: parseAddress(ip)!, length: 24 })) })
   layer2.prepare(
@@ -95,7 +73,7 @@ test('the others learn at once which links work, and the MACs of uplinks but not
     { ...link('blocked'), isSilent: true },
     { ...link('down'), up: false },
   )
-  assert.deepEqual(told, { usable: ['named'], macs: ['named', 'uplink', 'blocked'] })
+  assert.deepEqual([membership.published, told.at(-1)], [['named'], ['named', 'uplink', 'blocked']])
 })
 
 test('listeners learn of Services that are announced already, whose named interfaces change, or that end', async () => {
@@ -112,33 +90,6 @@ test('listeners learn of Services that are announced already, whose named interf
   interfaces.set()
   for (const _ of [1, 2]) layer2.deleteBalancer('web')
   assert.deepEqual(changed, ['web'])
-})
-
-test('the end of a quiet takeover reaches the responder, although the announcement is the same', async () => {
-  let isQuiet = false
-  const announces = (_: unknown, isNew: boolean) => {
-    isQuiet = isNew
-    return true
-  }
-  const takeovers = {
-    review: () => ({ announces }),
-    previousMacsOf: () => undefined,
-    previousOwnersOf: () => (isQuiet ? ['node-b'] : []),
-    previousOwners: () => [],
-    subscribe: () => () => {},
-    finish: () => {},
-    dependsOnAllNodes: () => false,
-    leavesClients: () => false,
-    isReclaimed: () => false,
-    committed: () => {},
-  } as unknown as QuietTakeovers
-  const { speaker, responder, settle } = await bench({ layer2: { takeovers } })
-  speaker.setConfig(config())
-  await settle()
-  assert.deepEqual(responder.table, [`${IP} after node-b`])
-  speaker.reprocessAll()
-  await settle()
-  assert.deepEqual(responder.table, [IP])
 })
 
 test('a pause reaches the responder although no announcement changes', async () => {
@@ -166,7 +117,8 @@ test('a link resumes only when the pass has finished, although a takeover commit
 
 test("a link with only a host address is a Pod's, unless the node has no link in a subnet", () => {
   const told: string[] = []
-  const { layer2, interfaces } = open({ membership: { publish: () => {}, identify: macs => told.push(macs.join()) } })
+  const { layer2, interfaces, membership } = open()
+  Object.assign(membership, { identify: (macs: Mac[]) => told.push(macs.join()) })
   const link = (name: string, length: number) =>
     anInterface(name, { mac: name as Mac, addresses: [{ address: parseAddress('192.0.2.1')!, length }] })
   layer2.subscribe(() => {})

@@ -16,32 +16,33 @@ import type { Config } from '../../../core/config/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { AnnouncedAddress, Layer2Responder, LinkPublisher } from '../../../ports/index.ts'
+import type { ClientsView } from '../../../speaker-api/index.ts'
+import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '../announce/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
-import type { HangReturn, QuietTakeovers } from './clients/index.ts'
+import { type ClientTracker, type ElectionEvents, isBecauseOf, isStaying, previousOwnersOf } from './clients/index.ts'
 import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
-import type { Yielding } from './yielding.ts'
-import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
-import { answers, type ElectionOutcome, type Role, roleOf } from './role.ts'
+import type { Reclaims } from './reclaims.ts'
+import { answers, roleOf } from './role.ts'
 import type { ShortOutages } from './short-outages.ts'
 import type { UnansweredAddresses } from './unanswered.ts'
+import type { Yielding } from './yielding.ts'
 
 export interface Layer2Options extends LinkOptions {
   readonly node: string
   readonly responder: Layer2Responder
   /** Gets the selected interfaces that can be used on this node. */
-  readonly membership?: LinkPublisher
-  /** Suppresses gratuitous ARP while the former node forwards. Without it, gratuitous ARP is sent at every takeover. */
-  readonly takeovers?: QuietTakeovers
-  /** Suppresses gratuitous ARP after this node has hung. */
-  readonly hangReturn?: HangReturn
+  readonly membership: LinkPublisher
+  readonly clients: ClientTracker
+  readonly elections: ElectionEvents
+  readonly reclaims: Reclaims
   /** Leaves addresses to other speakers while this one may decide on stale information. */
-  readonly yielding?: Pick<Yielding, 'reasonAgainst' | 'subscribe'>
-  /** Pauses links after a network fault. Without it, a link is used as soon as its carrier is back. */
-  readonly lifecycle?: Pick<Lifecycle, 'conduct' | 'subscribe'>
+  readonly yielding: Yielding
+  /** Pauses links after a network fault. */
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
   /** Finds addresses that nobody answers for while this speaker cannot reach the API server. */
-  readonly unanswered?: UnansweredAddresses
+  readonly unanswered: UnansweredAddresses
   /** Warns when a short outage has broken connections. Absent if the node agent keeps them. */
-  readonly shortOutages?: ShortOutages | undefined
+  readonly shortOutages: ShortOutages | undefined
 }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
@@ -59,23 +60,29 @@ export class Layer2Protocol implements AnnounceProtocol {
    */
   #paused: ReadonlySet<string> = new Set()
   #pausedAfterPass: ReadonlySet<string> = new Set()
+  /** As in the last election. */
+  #nodes: ClusterState['nodes'] = new Map()
   #dirty = false
   #released: Promise<void> | undefined
 
   constructor(options: Layer2Options) {
     this.#options = options
+    options.clients.tableChanges.add(service => {
+      this.#dirty = true
+      this.#listeners.notify(service)
+    })
   }
 
   prepare({ l2Advertisements }: Config): void {
     this.#named = namedInterfaces(l2Advertisements)
     this.#publish()
-    this.#pausedAfterPass = new Set(this.#options.lifecycle?.conduct.pausedLinks)
+    this.#pausedAfterPass = new Set(this.#options.lifecycle.conduct.pausedLinks)
     this.#pause(new Set([...this.#paused, ...this.#pausedAfterPass]))
   }
 
   finish(state: ClusterState): void {
     this.#pause(this.#pausedAfterPass)
-    this.#options.takeovers?.finish(state)
+    this.#options.reclaims.finish(state)
     this.#options.shortOutages?.follow(state)
   }
 
@@ -87,29 +94,32 @@ export class Layer2Protocol implements AnnounceProtocol {
   planner(state: ClusterState): AnnouncePlanner {
     const planner = new Layer2Planner(state)
     const local = this.#local()
-    const { node, takeovers, hangReturn, unanswered, lifecycle } = this.#options
-    const review = takeovers?.review(state)
+    const { node, clients, elections, reclaims, unanswered, lifecycle } = this.#options
+    this.#nodes = state.nodes
+    elections.follow(state)
     // A speaker that starts beside active ones gets its first addresses from them, without having lost an election.
-    const joinsOthers = lifecycle?.conduct.reclaims && !state.isColdStart
+    const joinsOthers = lifecycle.conduct.reclaims && !state.isColdStart
 
     const announce = (admitted: Admitted, decision: Layer2Decision): Announcement => {
       const { key } = admitted.service
-      const hadLeftClients = this.leavesClients(key)
-      const isNew = !this.#announced.has(key)
-      if (review?.announces(admitted, isNew)) this.#dirty = true
-      if (!isNew) hangReturn?.review(admitted, state)
-      if (isNew && joinsOthers) this.#elsewhere.notify(key)
-      if (hadLeftClients && !this.leavesClients(key)) this.#listeners.notify(key)
+      if (!lifecycle.conduct.awaitsRelease && reclaims.forget(key)) this.#dirty = true
+      if (this.#announced.has(key)) elections.kept(admitted, state)
+      else {
+        reclaims.won(admitted, state)
+        elections.won(admitted, state, joinsOthers)
+        if (joinsOthers) this.#elsewhere.notify(key)
+      }
       // A quiet takeover can end when the node that has the clients changes, wherever that node is in the election.
-      const isQuiet = takeovers?.dependsOnAllNodes(key) || hangReturn?.suppresses(key)
+      const isQuiet = isStaying(clients.of(key))
       return { ...this.#announcementOf(admitted, decision, local), dependsOn: isQuiet ? 'all' : decision.dependsOn }
     }
 
     const standBy = (admitted: Admitted, decision: Layer2Decision): NotAnnounced => {
       const { key } = admitted.service
-      review?.refuses(admitted, this.#announced.has(key))
+      reclaims.forget(key)
+      elections.lost(admitted, state, { hasOwner: decision.hasOwner, wasAnnounced: this.#announced.has(key) })
       if (decision.hasOwner) this.#elsewhere.notify(key)
-      if (takeovers?.dependsOnAllNodes(key)) return { ...decision, dependsOn: 'all' }
+      if (isStaying(clients.of(key))) return { ...decision, dependsOn: 'all' }
       const owner = decision.standbyFor
       if (owner === undefined) return decision
       // This node is next in the election. It prepares its announcement now, so that a failover needs no election.
@@ -121,7 +131,7 @@ export class Layer2Protocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = planner.decide(admitted, node)
         const { key } = admitted.service
-        unanswered?.note(admitted, decision, this.#announced.has(key))
+        unanswered.note(admitted, decision, this.#announced.has(key))
         return answers(this.roleOf(key, decision)) ? announce(admitted, decision) : standBy(admitted, decision)
       },
     }
@@ -132,9 +142,9 @@ export class Layer2Protocol implements AnnounceProtocol {
     const { unanswered, yielding } = this.#options
     return roleOf({
       election,
-      isUnanswered: unanswered?.has(service) ?? false,
+      isUnanswered: unanswered.has(service),
       whyNoInterface: announced?.failure?.code === 'announceFailed' ? announced.failure : undefined,
-      whyYielded: announced && yielding?.reasonAgainst(announced.address),
+      whyYielded: announced && yielding.reasonAgainst(announced.address),
       isPreviousOwnerServing: this.isInterimOwner(service),
     })
   }
@@ -158,24 +168,32 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   /** Listeners are called only after the commit, so that writing status objects does not delay clients. */
   reportBalancer(service: string): void {
+    this.#options.clients.sendInPass(service, { kind: 'announced' }, true)
     this.#listeners.notify(service)
   }
 
   deleteBalancer(service: string): void {
-    this.#options.takeovers?.forget(service)
-    this.#options.hangReturn?.forget(service)
+    this.#options.reclaims.forget(service)
+    this.#options.clients.sendInPass(service, { kind: 'withdrawn' }, false)
     if (!this.#announced.delete(service)) return
     this.#dirty = true
     this.#listeners.notify(service)
   }
 
   async commit(): Promise<void> {
-    if (!this.#dirty) return
+    if (this.#dirty) await this.#updateResponder()
+    this.#options.clients.report.flush()
+  }
+
+  async #updateResponder(): Promise<void> {
+    const { responder, elections } = this.#options
     this.#dirty = false
     try {
-      const { responder, takeovers } = this.#options
-      await responder.update(this.#table(), takeovers?.previousOwners())
-      takeovers?.committed()
+      const table = this.#table()
+      const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
+      const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
+      await responder.update(table, previousOwners)
+      elections.watchOwnersOf(this.announcedServices())
     } catch (error) {
       this.#dirty = true
       throw error
@@ -185,17 +203,19 @@ export class Layer2Protocol implements AnnounceProtocol {
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
-    const { takeovers, hangReturn, yielding, unanswered, lifecycle } = this.#options
-    const subscriptions = [takeovers, hangReturn, yielding, unanswered].map(one => one?.subscribe(listener))
-    subscriptions.push(
-      lifecycle?.subscribe(['pausedLinks'], listener),
-      lifecycle?.subscribe(['isCutOff'], () => {
+    const { clients, elections, yielding, unanswered, lifecycle } = this.#options
+    const subscriptions = [
+      clients.passRequests.add(listener),
+      yielding.subscribe(listener),
+      unanswered.subscribe(listener),
+      lifecycle.subscribe(['awaitsRelease'], () => {
+        if (!lifecycle.conduct.awaitsRelease) listener()
+      }),
+      lifecycle.subscribe(['pausedLinks'], listener),
+      lifecycle.subscribe(['isCutOff'], () => {
         for (const service of this.#announced.keys()) this.#listeners.notify(service)
       }),
-      this.#options.responder.onPreviousOwnerLost?.(node => {
-        for (const service of takeovers?.previousOwnerLost(node) ?? []) this.#listeners.notify(service)
-      }),
-    )
+    ]
     const unfollow = this.#options.interfaces.subscribe(() => {
       const now = JSON.stringify(this.#local())
       if (now === known) return
@@ -207,7 +227,8 @@ export class Layer2Protocol implements AnnounceProtocol {
     })
     return () => {
       unfollow()
-      for (const unsubscribe of subscriptions) unsubscribe?.()
+      for (const unsubscribe of subscriptions) unsubscribe()
+      elections.watchOwnersOf([])
     }
   }
 
@@ -216,7 +237,7 @@ export class Layer2Protocol implements AnnounceProtocol {
    * speakers.
    */
   async releaseAddresses(): Promise<void> {
-    const { released } = (await this.#options.responder.releaseAddresses?.()) ?? {}
+    const { released } = await this.#options.responder.releaseAddresses()
     this.#released = released
   }
 
@@ -237,17 +258,16 @@ export class Layer2Protocol implements AnnounceProtocol {
    * Whether clients still use a node whose speaker is absent, for which this one answers. `onChange` reports the end.
    */
   isInterimOwner(service: string): boolean {
-    return this.#options.takeovers?.previousMacsOf(service) !== undefined
+    return isBecauseOf('absent speaker', this.#options.clients.of(service))
   }
 
-  /** Whether this node has taken the Service without calling its clients. `onChange` reports the end. */
-  leavesClients(service: string): boolean {
-    return this.#options.takeovers?.leavesClients(service) ?? false
+  clientsOf(service: string): ClientsView | undefined {
+    return this.#announced.has(service) ? this.#options.clients.viewOf(service) : undefined
   }
 
   /** Whether clients probably use another node, so that this one must not be recorded as the owner. */
   isTemporaryOwner(service: string): boolean {
-    return this.isInterimOwner(service) || this.#options.lifecycle?.conduct.isCutOff === true
+    return this.isInterimOwner(service) || this.#options.lifecycle.conduct.isCutOff
   }
 
   announcedServices(): string[] {
@@ -274,9 +294,11 @@ export class Layer2Protocol implements AnnounceProtocol {
   #table(): AnnouncedAddress[] {
     const rows = new Map<string, AnnouncedAddress>()
     for (const [service, announcement] of this.#announced) {
-      const previousOwners = this.#options.takeovers?.previousOwnersOf(service) ?? []
-      const previousMacs = this.#options.takeovers?.previousMacsOf(service) ?? []
-      const isReclaimed = this.#options.takeovers?.isReclaimed(service) ?? false
+      const clients = this.#options.clients.of(service)
+      const interimOwner = this.#options.reclaims.interimOwnerOf(service)
+      const previousOwners = [...(interimOwner === undefined ? [] : [interimOwner]), ...previousOwnersOf(clients)]
+      const previousMacs = (isStaying(clients) && clients.macs) || []
+      const isReclaimed = interimOwner !== undefined && previousOwners.length === 1
       for (const { address, interfaces } of liveAddresses(announcement)) {
         const text = formatAddress(address)
         rows.set(text, merge({ address, interfaces, previousOwners, previousMacs, isReclaimed }, rows.get(text)))
@@ -298,8 +320,8 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   #publish(): void {
     const usable = new Set(this.#local().flatMap(({ name, usable }) => (usable ? name : [])))
-    this.#options.membership?.publish(this.#named.filter(name => usable.has(name)))
-    this.#options.membership?.identify?.(uplinkMacs(this.#options, this.#named))
+    this.#options.membership.publish(this.#named.filter(name => usable.has(name)))
+    this.#options.membership.identify?.(uplinkMacs(this.#options, this.#named))
   }
 
   #local(): LocalInterface[] {

@@ -2,25 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { SEARCH_MS } from '../../../ports/index.ts'
-import { NODES } from '../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import {
-  anInterface,
-  FakeInterfaces,
-  FakeMembership,
-  FakeResponder,
-  FakeWatches,
-  startLifecycle,
-} from '../../../testing/fake-speaker.ts'
-import { Layer2Protocol } from './protocol.ts'
+import { anInterface } from '../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/layer2-setup.ts'
 
 /** Announces 192.0.2.1 on eth0 and eth1. */
 function open() {
-  const [clock, responder] = [new FakeClock(), new FakeResponder()]
-  const [interfaces, membership] = [new FakeInterfaces('eth0', 'eth1'), new FakeMembership(NODES)]
-  const watches = new FakeWatches()
-  const lifecycle = startLifecycle({ interfaces, membership, watches, clock })
-  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, lifecycle })
+  const { clock, responder, interfaces, membership, watches, layer2 } = startLayer2({})
   const speaker = { isBusy: false }
   layer2.subscribe(() => {
     if (speaker.isBusy) return

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answers, type ElectionOutcome, type RoleFacts, roleOf } from './role.ts'
+import type { ElectionOutcome } from '../announce/index.ts'
+import { answers, type RoleFacts, roleOf } from './role.ts'
 
 const won: ElectionOutcome = { announces: true, reasons: () => [{ code: 'owner', message: 'won' }] }
 const lost: ElectionOutcome = { announces: false, reasons: () => [{ code: 'notOwner', message: 'lost' }] }

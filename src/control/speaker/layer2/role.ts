@@ -1,13 +1,6 @@
 /** What this node does for a layer 2 address. Every exception to the result of the election is made here. */
 import type { Reason } from '../../../core/reason.ts'
-import type { Layer2Role } from '../../../speaker-api/index.ts'
-
-/** The result of the election for this node. */
-export interface ElectionOutcome {
-  readonly announces: boolean
-  /** Never empty. */
-  readonly reasons: () => readonly Reason[]
-}
+import type { ElectionOutcome, Role } from '../announce/index.ts'
 
 export interface RoleFacts {
   readonly election: ElectionOutcome
@@ -15,16 +8,10 @@ export interface RoleFacts {
   readonly isUnanswered: boolean
   /** Why none of the interfaces that the advertisements select can be used. */
   readonly whyNoInterface: Reason | undefined
-  /** Why this node, which is isolated, leaves the address to another speaker that answers for it (`outage.ts`). */
+  /** Why this node, which is isolated, leaves the address to another speaker that answers for it (`yielding.ts`). */
   readonly whyYielded: Reason | undefined
-  /** Clients still use the previous owner, whose node forwards without a speaker (`../quiet-takeover`). */
+  /** Clients still use the previous owner, whose node forwards without a speaker (`clients/`). */
   readonly isPreviousOwnerServing: boolean
-}
-
-export interface Role {
-  readonly name: Layer2Role
-  /** A function, because the election's reasons need the order of all candidates, which takes long to compute. */
-  readonly reason: () => Reason
 }
 
 export const UNANSWERED: Reason = {

@@ -1,7 +1,7 @@
 /**
  * With `--no-fail-back`, a speaker without the API server may have an outdated record of an owner. It then elects
  * another node while the others elect this one, and nobody answers. So it asks on the link for the addresses that it
- * could own, and takes those without an answer. The outage rule gives them up again if another speaker claims them.
+ * could own, and takes those without an answer. `Yielding` gives them up again if another speaker claims them.
  */
 import type { ServiceResource } from '../../../api/kubernetes/index.ts'
 import type { Admitted, Layer2Decision } from '../../../core/announcement/index.ts'

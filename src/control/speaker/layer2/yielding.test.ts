@@ -12,7 +12,7 @@ import {
   FakeWatches,
   startLifecycle,
 } from '../../../testing/fake-speaker.ts'
-import { Yielding } from './index.ts'
+import { Yielding } from './yielding.ts'
 
 const VIP = '192.168.1.240'
 /** MACs of speakers. The rule under test runs on node-b. */
@@ -33,7 +33,7 @@ class Members extends FakeMembership {
   isolated(): ReadonlySet<string> {
     return this.withoutApiServer
   }
-  speakerOf(mac: Mac): string | undefined {
+  override speakerOf(mac: Mac): string | undefined {
     return NODES.get(mac)
   }
 }

@@ -68,7 +68,7 @@ export interface Rival {
   readonly hasAddress: boolean
 }
 
-/** The outage rule. Of two isolated speakers, the one whose node name comes first keeps the address. */
+/** Of two isolated speakers, the one whose node name comes first keeps the address. */
 export function yieldsTo(rival: Rival, node: string, isolation: Isolation): boolean {
   if (rival.node === node || stalenessOf(isolation) === undefined) return false
   if (!rival.isMember) return isolation.fromAddress

@@ -28,14 +28,14 @@ export interface LifecycleOptions {
     NodeReports &
     Reannouncement &
     StandingPublisher &
-    Partial<FailureDetector>
+    FailureDetector
   readonly interfaces: Interfaces
   readonly watches: Watches
-  readonly hasLostAddress?: () => boolean
-  readonly hasLostCarrier?: () => boolean
-  readonly hasLostRouters?: () => boolean
-  /** Default 0: a node that returns takes its addresses back at once. */
-  readonly holdDownMs?: number
+  readonly hasLostAddress: () => boolean
+  readonly hasLostCarrier: () => boolean
+  readonly hasLostRouters: () => boolean
+  /** With 0, a node that returns takes its addresses back at once. */
+  readonly holdDownMs: number
   readonly clock: Clock
   readonly log: Logger
 }
@@ -69,7 +69,7 @@ export class Lifecycle implements Task {
     this.#subscriptions = [
       membership.subscribe(look),
       membership.subscribe(({ kind, node }) => {
-        if (kind === 'NodeLeave' && membership.livenessOf?.(node) === 'dead') watches.testConnection?.()
+        if (kind === 'NodeLeave' && membership.livenessOf(node) === 'dead') watches.testConnection?.()
       }),
       interfaces.subscribe(look),
       watches.onBehind(look),
@@ -123,17 +123,8 @@ export class Lifecycle implements Task {
   }
 
   #gather(): Facts {
-    const {
-      node,
-      membership,
-      interfaces,
-      watches,
-      hasLostAddress,
-      hasLostCarrier,
-      hasLostRouters,
-      holdDownMs = 0,
-      clock,
-    } = this.#options
+    const { node, membership, interfaces, watches, hasLostAddress, hasLostCarrier, hasLostRouters, holdDownMs, clock } =
+      this.#options
     const reports = membership.reports()
     this.#hasSeenKubeProxy ||= [...reports.values()].some(passesCheck)
     return {
@@ -142,10 +133,10 @@ export class Lifecycle implements Task {
       nowMs: clock.monotonic(),
       joined: membership.joined,
       links: interfaces.current(),
-      hasLostAddress: hasLostAddress?.() ?? false,
-      hasLostCarrier: hasLostCarrier?.() ?? false,
+      hasLostAddress: hasLostAddress(),
+      hasLostCarrier: hasLostCarrier(),
       areWatchesBehind: watches.isBehind(),
-      hasLostRouters: hasLostRouters?.() ?? false,
+      hasLostRouters: hasLostRouters(),
       failsCheck: this.#hasSeenKubeProxy && reports.get(node)?.forwarding === 'failed',
       holdDownMs,
     }

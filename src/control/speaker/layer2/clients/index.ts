@@ -1,6 +1,5 @@
-/**
- * Keeps clients with a node that still has their connections, by holding back gratuitous packets (`--quiet-takeover`).
- * This is the main thread's part: see protocols/quiet-takeover/README.md.
- */
-export { HangReturn } from './hang-return.ts'
-export { QuietTakeovers } from './quiet-takeovers.ts'
+export { DURATIONS } from './durations.ts'
+export { ElectionEvents } from './election-events.ts'
+export { isStaying } from './state.ts'
+export { isBecauseOf, previousOwnersOf } from './step.ts'
+export { ClientTracker } from './tracker.ts'

@@ -12,53 +12,42 @@ import {
   NODES,
   type Scenario,
 } from '../../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../../testing/fake-speaker.ts'
+import { startLayer2 } from '../../../../testing/layer2-setup.ts'
 import type { VerdictListener } from '../../../shared/node-verdict/index.ts'
-import { Layer2Protocol } from '../index.ts'
-import { QuietTakeovers } from './index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.
 const ADDRESS = parseAddress('192.168.1.10')!
 const others = ['node-b', 'node-c']
 
-function speaker(reclaims = false) {
-  const [clock, log, metrics, responder] = [new FakeClock(), new FakeLog(), new FakeMetrics(), new FakeResponder()]
+function speaker(reclaims = false, twins: readonly Service[] = []) {
   const watchers = new Map<string, VerdictListener>()
   const watch = (node: string, listener: VerdictListener) => {
     watchers.set(node, listener)
     return () => watchers.delete(node)
   }
-  const takeovers = new QuietTakeovers({
+  const { clock, log, metrics, responder, layer2 } = startLayer2({
     node: 'node-c',
-    clock,
-    metrics,
-    log,
-    reclaims,
-    successorLimitMs: 60_000,
-    lifecycle: startLifecycle({ membership: new FakeMembership(NODES), clock }),
+    quietMs: reclaims ? 60_000 : 0,
     verdicts: { watch },
-    macsOf: () => [],
   })
-  const interfaces = new FakeInterfaces('eth0')
-  const layer2 = new Layer2Protocol({ node: 'node-c', responder, interfaces, takeovers })
   /** One pass over `default/web` as the speaker controller does it. */
   const pass = async (scenario: Scenario, stopped: Record<string, number> = {}, change: Partial<Node> = {}) => {
     const nodes = NODES.map(name => aNode(name, name === 'node-a' ? { addresses: [ADDRESS], ...change } : {}))
     const state = { ...aClusterState({ nodes, ...scenario }), absentSpeakers: new Map(Object.entries(stopped)) }
-    const admission = admit(state.service, state.config)
-    assert.ok('pool' in admission)
-    const desired = layer2.planner(state).shouldAnnounce(admission)
-    if ('addresses' in desired) layer2.setBalancer(state.service.key, desired)
-    else layer2.deleteBalancer(state.service.key)
+    const planner = layer2.planner(state)
+    for (const service of [state.service, ...twins]) {
+      const admission = admit(service, state.config)
+      assert.ok('pool' in admission)
+      const desired = planner.shouldAnnounce(admission)
+      if (!('addresses' in desired)) layer2.deleteBalancer(service.key)
+      else if (layer2.announcedOn(service.key) === undefined) layer2.setBalancer(service.key, desired)
+    }
     layer2.finish(state)
     await layer2.commit()
     return responder.table
   }
   const logged = () => log.lines.map(({ fields }) => String(fields.msg))
-  return { takeovers, clock, metrics, log, responder, layer2, pass, logged, watchers }
+  return { clock, metrics, log, responder, layer2, pass, logged, watchers }
 }
 
 test('addresses of a node whose speaker stopped gracefully are taken over without gratuitous ARP', async () => {
@@ -91,9 +80,9 @@ test('clients also stay with a node to which the Service was moved', async () =>
 
 for (const code of ['serving', 'unproven', 'hung', 'stopped', 'unreachable'] as const)
   test(`clients stay only with a node that proves that it serves: ${code}`, async () => {
-    const { pass, takeovers, watchers, log } = speaker()
+    const { pass, layer2, watchers, log } = speaker()
     let reviews = 0
-    takeovers.subscribe(() => reviews++)
+    layer2.subscribe(() => reviews++)
     await pass({ members: others }, { 'node-a': 0 })
     watchers.get('node-a')!({ code, message: 'why' })
     const [row] = await pass({ members: others }, { 'node-a': 0 })
@@ -133,11 +122,11 @@ test('a Service that starts more than 2 s after the stop is announced at once', 
 })
 
 test('the forwarding check uses the current addresses of the Node object', async () => {
-  const { pass, takeovers } = speaker()
-  const now = parseAddress('192.168.1.11')!
+  const { pass, responder } = speaker()
+  const service = aService({ name: 'other', ips: ['192.168.1.241'] })
   await pass({ members: others }, { 'node-a': 0 })
-  await pass({ members: others }, { 'node-a': 0 }, { addresses: [now] })
-  assert.deepEqual(takeovers.previousOwners(), [{ node: 'node-a', addresses: [now] }])
+  await pass({ service, members: others }, { 'node-a': 0 }, { addresses: [parseAddress('192.168.1.11')!] })
+  assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.11'])
 })
 
 const ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>, scenario?: Scenario][] = [
@@ -187,11 +176,11 @@ test('only stopped nodes that come earlier in the election count, the last one t
 const mine = { service: aService({ ips: ['192.168.1.241'] }) }
 
 test('a speaker that starts asks the interim owner for its addresses', async () => {
-  const { pass, responder, logged, takeovers } = speaker(true)
+  const { pass, responder, logged } = speaker(true)
   assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
   assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.10'])
   assert.deepEqual(logged(), ['took back from node-a'])
-  assert.ok(takeovers.isReclaimed('default/web'))
+  assert.ok(responder.rows[0]!.isReclaimed)
   assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
   assert.equal(logged().length, 1)
 })
@@ -238,56 +227,32 @@ test('the interim owner is forgotten after 2 s', async () => {
   assert.deepEqual([calls, await pass(mine), responder.previousOwners], [1, ['192.168.1.241'], []])
 })
 
-/** One review of Services, as the planner does it. */
-function look({ takeovers }: ReturnType<typeof speaker>, scenario: Scenario, stopped: Record<string, number> = {}) {
-  const nodes = NODES.map(name => aNode(name, { addresses: [ADDRESS] }))
-  const state = { ...aClusterState({ nodes, ...scenario }), absentSpeakers: new Map(Object.entries(stopped)) }
-  const review = takeovers.review(state)
-  const admitted = (service: Service) => {
-    const admission = admit(service, state.config)
-    assert.ok('pool' in admission)
-    return admission
-  }
-  return {
-    announces: (service: Service, isNew: boolean) => review.announces(admitted(service), isNew),
-    refuses: (service: Service) => review.refuses(admitted(service), false),
-  }
-}
-const web = aService({ ips: ['192.168.1.241'] })
-const other = aService({ name: 'other', ips: ['192.168.1.243'] })
-
-test('a review answers whether previous owners changed, so that the table is sent only then', () => {
-  const one = speaker(true)
-  const first = look(one, {})
-  assert.deepEqual([first.announces(web, true), first.announces(web, false)], [true, false])
-  one.takeovers.finish(aClusterState())
-  assert.equal(look(one, {}).announces(web, false), false)
-  one.clock.advance(2000)
-  assert.equal(look(one, {}).announces(web, false), true)
-  assert.equal(look(one, {}).announces(web, false), false)
-  assert.equal(look(one, {}).announces(other, true), false)
+test('the table is sent only when the previous owners change', async () => {
+  const { pass, responder } = speaker()
+  for (const ready of [true, true, false, false]) await pass({ members: others }, { 'node-a': 0 }, { ready })
+  assert.equal(responder.updates, 2)
 })
 
-test('clients move when one of two nodes without a speaker dies', () => {
-  const one = speaker()
-  const ads = [anAdvertisement({ preferredNodes: new Map([['node-b', 10]]) })]
-  const vip = aService()
-  assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1, 'node-b': 0 }).announces(vip, true), true)
-  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), ['node-a', 'node-b'])
-  assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1 }).announces(vip, false), true)
-  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), [])
+test('a shared address is taken over quietly only if all its Services are', async () => {
+  const { pass, clock } = speaker()
+  await pass({ members: others }, { 'node-a': 0 })
+  clock.advance(2000)
+  const service = aService({ name: 'twin' })
+  assert.deepEqual(await pass({ service, members: others }, { 'node-a': 0 }), ['192.168.1.240'])
 })
 
-test('there is one log line for each node, with the number of its Services', () => {
-  const one = speaker()
-  const [web, twin] = [aService(), aService({ name: 'twin' })]
-  const first = look(one, { members: others }, { 'node-a': 0 })
-  for (const service of [web, twin]) first.announces(service, true)
-  one.takeovers.committed()
-  const later = look(one, {})
-  for (const service of [web, twin, web]) later.refuses(service)
-  one.takeovers.committed()
-  one.takeovers.committed()
+test('clients move when one of two nodes without a speaker dies', async () => {
+  const { pass } = speaker()
+  const scenario = { ads: [anAdvertisement({ preferredNodes: new Map([['node-b', 10]]) })], members: ['node-c'] }
+  assert.deepEqual(await pass(scenario, { 'node-a': 1, 'node-b': 0 }), ['192.168.1.240 after node-a,node-b'])
+  assert.deepEqual(await pass(scenario, { 'node-a': 1 }), ['192.168.1.240'])
+})
+
+test('there is one log line for each node, with the number of its Services', async () => {
+  const one = speaker(false, [aService({ name: 'twin' })])
+  await one.pass({ members: others }, { 'node-a': 0 })
+  await one.pass({})
+  await one.pass({})
   assert.deepEqual(
     one.log.lines.map(({ fields }) => [fields.event, fields.node, fields.services]),
     [

@@ -1,0 +1,216 @@
+/** Keeps the value of each Service, sends events through `step`, and asks the responder for gratuitous packets. */
+import type { ServiceResource } from '../../../../api/index.ts'
+import type { Address } from '../../../../core/ip/index.ts'
+import { Listeners } from '../../../../core/listeners.ts'
+import { objectKey } from '../../../../core/object.ts'
+import type {
+  AddressClaims,
+  FailureDetector,
+  GratuitousRepetitions,
+  Informer,
+  Layer2Responder,
+  MemberEvent,
+  Members,
+  SpeakerLookup,
+  Task,
+} from '../../../../ports/index.ts'
+import type { ClientsView } from '../../../../speaker-api/index.ts'
+import type { Lifecycle } from '../../lifecycle/index.ts'
+import { DURATIONS } from './durations.ts'
+import { type RepetitionOptions, RepetitionPolicy } from './repetitions.ts'
+import { ClientsReport, type ReportOptions, viewOf } from './report.ts'
+import { type BeingCalled, type Clients, type Event, HERE, isStaying } from './state.ts'
+import { isBecauseOf, previousOwnersOf, step } from './step.ts'
+import { Ticker } from './ticker.ts'
+
+export interface TrackerOptions extends RepetitionOptions, ReportOptions {
+  readonly responder: AddressClaims & GratuitousRepetitions & Pick<Layer2Responder, 'onPreviousOwnerLost'>
+  readonly membership: Members & FailureDetector & SpeakerLookup
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain'>
+  readonly services: Pick<Informer<ServiceResource>, 'subscribe'>
+  readonly announcedServices: () => readonly string[]
+  /** Empty if this node does not answer for the Service. */
+  readonly addressesOf: (service: string) => readonly Address[]
+  /** How long clients may stay with the node that took over in a hang or a deletion; 0 for not at all. */
+  readonly successorLimitMs: number
+}
+
+export class ClientTracker implements Task {
+  readonly name = 'layer 2 clients'
+  readonly report: ClientsReport
+  /** Called with a Service whose previous owners have changed, and with them the responder's table. */
+  readonly tableChanges = new Listeners<string>()
+  /** Called when all Services are to be decided again. */
+  readonly passRequests = new Listeners()
+  readonly #options: TrackerOptions
+  readonly #ticker: Ticker
+  readonly #repetitions: RepetitionPolicy
+  /** By Service. Clients that are here have no entry. */
+  readonly #clients = new Map<string, Clients>()
+  /** The Services whose value changes with time. */
+  readonly #timed = new Set<string>()
+  /** By node: when its first gratuitous packet arrived after a hang. Such a packet proves that clients have moved. */
+  readonly #claimedMs = new Map<string, number>()
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: TrackerOptions) {
+    this.#options = options
+    this.report = new ClientsReport(options)
+    this.#ticker = new Ticker(options.clock, () => this.#tick())
+    this.#repetitions = new RepetitionPolicy(options, matches => this.#repeat(matches))
+  }
+
+  start(): void {
+    const { responder, membership, lifecycle, services, announcedServices, successorLimitMs } = this.#options
+    this.#subscriptions = [
+      responder.onClaim(({ mac }) => this.#noteClaim(membership.speakerOf?.(mac))),
+      responder.onPreviousOwnerLost(node => {
+        const end = { node, code: 'unreachable', message: 'the node answers on no link' }
+        this.send(announcedServices(), { kind: 'owner failed', end })
+      }),
+      membership.subscribe(event => this.#followMember(event)),
+      lifecycle.onAnnounceAgain(() => this.#announceAgain()),
+      services.subscribe(({ kind, object }) => {
+        if (kind === 'deleted') this.#set(objectKey(object.metadata), HERE)
+      }),
+    ]
+    if (successorLimitMs > 0) this.#ticker.restart()
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#ticker.stop()
+  }
+
+  ready(): true {
+    return true
+  }
+
+  of(service: string): Clients {
+    return this.#clients.get(service) ?? HERE
+  }
+
+  viewOf(service: string): ClientsView {
+    return viewOf(this.of(service), this.#options.clock.monotonic())
+  }
+
+  /** When this node woke from a hang; undefined unless that was a moment ago. */
+  get wokeMs(): number | undefined {
+    const { wokeMs } = this.#ticker
+    return this.#options.clock.monotonic() - wokeMs < DURATIONS.waking ? wokeMs : undefined
+  }
+
+  tookOverInHang(node: string): boolean {
+    return (this.#claimedMs.get(node) ?? -Infinity) >= (this.wokeMs ?? Infinity)
+  }
+
+  /** Whether the speaker has claimed the Service's addresses only because this one hung. That is no conflict. */
+  expectsClaim(service: string, speaker: string): boolean {
+    const clients = this.of(service)
+    return this.tookOverInHang(speaker) && isStaying(clients) && clients.with.includes(speaker)
+  }
+
+  /** For an event that a pass causes. The pass then writes the table and the log. */
+  sendInPass(service: string, event: Event, answers: boolean): void {
+    if (this.#step(service, event, answers)) this.#announce([service])
+  }
+
+  /** For any other event. Returns how many addresses are announced again. */
+  send(services: readonly string[], event: Event): number {
+    const { addressesOf } = this.#options
+    const quiet = services.filter(service => previousOwnersOf(this.of(service)).length > 0)
+    const count = this.#announce(
+      services.filter(service => this.#step(service, event, addressesOf(service).length > 0)),
+    )
+    if (quiet.some(service => previousOwnersOf(this.of(service)).length === 0)) this.passRequests.notify()
+    this.report.flush()
+    return count
+  }
+
+  /** Returns whether the Service is to be announced again. */
+  #step(service: string, event: Event, answers: boolean): boolean {
+    const { clock, lifecycle, successorLimitMs } = this.#options
+    const before = this.of(service)
+    const result = step(before, event, {
+      nowMs: clock.monotonic(),
+      answers,
+      isWaking: this.wokeMs !== undefined,
+      staleness: lifecycle.conduct.staleness,
+      successorLimitMs,
+    })
+    this.#set(service, result.clients)
+    this.report.addStep(before, event, result)
+    if (answers && previousOwnersOf(before).length !== previousOwnersOf(result.clients).length)
+      this.tableChanges.notify(service)
+    return result.announcesAgain
+  }
+
+  #set(service: string, clients: Clients): void {
+    if (clients.at === 'here') this.#clients.delete(service)
+    else this.#clients.set(service, clients)
+    if (clients.at === 'here' || isBecauseOf('election', clients)) {
+      this.#timed.delete(service)
+      return
+    }
+    const isRunning = this.#subscriptions.length > 0
+    if (isRunning && this.#timed.size === 0) this.#ticker.restart()
+    this.#timed.add(service)
+  }
+
+  #announce(services: readonly string[]): number {
+    const addresses = this.#addressesOfAll(services)
+    for (const address of addresses) this.#options.responder.reannounce(address)
+    return addresses.length
+  }
+
+  #repeat(matches: (call: BeingCalled) => boolean): void {
+    const due = [...this.#calls()].filter(([, call]) => matches(call)).map(([service]) => service)
+    this.send(due, { kind: 'repeated' })
+    this.#options.responder.repeat(this.#addressesOfAll(due))
+  }
+
+  /** An address that Services share is listed once. */
+  #addressesOfAll(services: readonly string[]): Address[] {
+    const addresses = services.flatMap(service => this.#options.addressesOf(service))
+    return [...new Map(addresses.map(address => [address.value, address])).values()]
+  }
+
+  #calls(): Map<string, BeingCalled> {
+    const calls = new Map<string, BeingCalled>()
+    for (const service of this.#timed) {
+      const clients = this.of(service)
+      if (clients.at === 'being called') calls.set(service, clients)
+    }
+    return calls
+  }
+
+  #tick(): boolean {
+    this.send([...this.#timed], { kind: 'tick' })
+    if (this.#timed.size > 0) this.#repetitions.tick([...this.#calls().values()], this.#ticker.resumedMs)
+    return this.#timed.size > 0 || this.#options.successorLimitMs > 0
+  }
+
+  #noteClaim(speaker: string | undefined): void {
+    this.#ticker.detectPause()
+    if (speaker === undefined || this.wokeMs === undefined || this.tookOverInHang(speaker)) return
+    this.#claimedMs.set(speaker, this.#options.clock.monotonic())
+    this.passRequests.notify()
+  }
+
+  #followMember({ kind, node }: MemberEvent): void {
+    const { membership, announcedServices } = this.#options
+    if (kind === 'NodeUpdate') return
+    this.#ticker.wokeMs = -Infinity // claims no longer prove where the clients are
+    const hasDied = kind === 'NodeLeave' && membership.livenessOf(node) === 'dead'
+    if (kind === 'NodeJoin') this.#repetitions.memberJoined(node)
+    else this.#repetitions.memberLost(node, hasDied)
+    this.send(announcedServices(), { kind: 'members changed', node, hasDied })
+  }
+
+  #announceAgain(): void {
+    const { announcedServices, log } = this.#options
+    const addresses = this.send(announcedServices(), { kind: 'announce again' })
+    const msg = 'another node may have announced service IPs of this one, announcing them again'
+    if (addresses > 0) log.info({ event: 'announcedAgain', addresses, msg })
+  }
+}

@@ -1,0 +1,85 @@
+/** Connects the parts of layer 2, for the daemon and for its tests. */
+import type { ServiceResource } from '../../../api/index.ts'
+import {
+  type AddressClaims,
+  type AddressScans,
+  type Clock,
+  type EventRecorder,
+  type GratuitousRepetitions,
+  type Informer,
+  isAlone,
+  type Layer2Responder,
+  type Logger,
+  type Membership,
+  type Metrics,
+  type Task,
+  type Watches,
+} from '../../../ports/index.ts'
+import type { VerdictSource } from '../../shared/node-verdict/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
+import { ClientTracker, ElectionEvents } from './clients/index.ts'
+import { ConflictWatch } from './conflicts.ts'
+import type { LinkOptions } from './local-links.ts'
+import { Layer2Protocol } from './protocol.ts'
+import { Reclaims } from './reclaims.ts'
+import { ShortOutages } from './short-outages.ts'
+import { UnansweredAddresses } from './unanswered.ts'
+import { Yielding } from './yielding.ts'
+
+export interface Layer2SideOptions extends LinkOptions {
+  readonly node: string
+  readonly responder: Layer2Responder & AddressClaims & AddressScans & GratuitousRepetitions
+  readonly membership: Membership
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send' | 'onAnnounceAgain'>
+  readonly verdicts: VerdictSource
+  readonly services: Informer<ServiceResource>
+  readonly watches: Watches
+  /** `--quiet-takeover`. */
+  readonly quietMs: number
+  /** `--failure-detection-time`. */
+  readonly detectionMs: number
+  readonly keepsConnections: boolean
+  readonly repliesWithPreviousMac: boolean
+  readonly recorder: EventRecorder
+  readonly metrics: Metrics
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+export interface Layer2Side {
+  readonly layer2: Layer2Protocol
+  readonly tasks: readonly Task[]
+  /** Its stop is the first step of a planned stop. */
+  readonly release: Task
+}
+
+export function composeLayer2(options: Layer2SideOptions): Layer2Side {
+  const { responder, membership, quietMs, keepsConnections, repliesWithPreviousMac } = options
+  const clients: ClientTracker = new ClientTracker({
+    ...options,
+    announcedServices: () => layer2.announcedServices(),
+    addressesOf: service => layer2.addressesOf(service),
+    // A move breaks no connections that are kept, so a node that returns then calls its clients back at once.
+    successorLimitMs: keepsConnections ? 0 : quietMs,
+  })
+  const parts = { ...options, clients, claims: responder, scans: responder }
+  const macsOf = (node: string) => (repliesWithPreviousMac && membership.macsOf?.(node)) || []
+  const yielding: Yielding = new Yielding({ ...parts, announces: ip => conflicts.announces(ip) })
+  const layer2 = new Layer2Protocol({
+    ...parts,
+    yielding,
+    elections: new ElectionEvents({ ...parts, macsOf }),
+    reclaims: new Reclaims(parts),
+    unanswered: new UnansweredAddresses(parts),
+    shortOutages: keepsConnections ? undefined : new ShortOutages(parts),
+  })
+  const conflicts = new ConflictWatch({ ...parts, layer2 })
+  const release: Task = {
+    name: 'layer 2 release',
+    start: () => {},
+    // The next speaker of this node can start only after this one, so it does not wait for new owners in vain.
+    stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
+    ready: () => true,
+  }
+  return { layer2, tasks: [clients, conflicts, yielding], release }
+}
