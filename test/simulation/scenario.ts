@@ -59,7 +59,7 @@ const THEMES: readonly Theme[] = [
   { kinds: ['link-down', 'reboot'], favors: [{ holdDownSeconds: 10 }, { requireMajority: true }] },
   { kinds: ['reboot', 'node-hangs', 'node-reset', 'node-shutdown', 'api-unreachable'], favors: [{ noFailBack: true }] },
   { kinds: ['kube-proxy-stopped', 'kubelet-stopped', 'pods-move'], degraded: 0.6 },
-  { kinds: ['api-unreachable', 'watches-lag', 'node-excluded', 'node-drained'], large: 0.15 },
+  { kinds: ['api-unreachable', 'watches-lag', 'node-excluded', 'node-drained', 'node-deleted'], large: 0.15 },
 ]
 
 /** Without `options`, the seed chooses them too. */

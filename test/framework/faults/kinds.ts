@@ -45,6 +45,8 @@ export const SIMULATED_KINDS = [
   /** The speaker pauses for less than the others wait for it. */
   'speaker-stalls',
   'clock-jumps',
+  /** The Node object is deleted, and the node runs on. The repair registers it again. */
+  'node-deleted',
 ] as const
 
 /** The simulation adds these to other faults, to make them harder. */
@@ -83,6 +85,9 @@ export interface Fault {
 export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed', 'router-reboot']
 /** These end all processes of a node. */
 export const ENDS_PROGRAMS: readonly FaultKind[] = [...POWER_OFF, 'node-reset', 'node-shutdown', 'programs-killed']
+
+/** After these, no advertisement applies to a running node. */
+export const DESELECTS: readonly FaultKind[] = ['node-excluded', 'node-deleted']
 
 /** These leave every node healthy. */
 export const HARMLESS: readonly FaultKind[] = [

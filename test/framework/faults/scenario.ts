@@ -136,6 +136,7 @@ const RECIPES: Readonly<Partial<Record<FaultKind, Recipe>>> = {
   'router-reboot': { weight: 1, seconds: [3, 40], targets: () => [{ on: ['router'] }] },
   'speaker-stalls': { weight: 1, seconds: [2, 2], targets: oneNode },
   'clock-jumps': { weight: 1, seconds: [1, 20], targets: oneNode },
+  'node-deleted': { weight: 1, seconds: [2, 30], targets: oneNode },
 }
 
 /** With more, there would seldom be a healthy node, and so little to check. */

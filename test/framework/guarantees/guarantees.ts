@@ -58,13 +58,13 @@ const noUncaughtError: Judge = ({ event }) => (event?.kind === 'error' ? [event.
 const QUIET_TAKEOVER_MS = 300_000
 
 function served(run: Run, { service, address }: Subject): Judge {
-  const wakings = run.moments.flatMap(({ event, clockMs }) =>
-    event?.kind === 'repair' && ['node-hangs', 'speaker-frozen'].includes(event.fault.kind)
+  const returns = run.moments.flatMap(({ event, clockMs }) =>
+    event?.kind === 'repair' && ['node-hangs', 'speaker-frozen', 'node-deleted'].includes(event.fault.kind)
       ? event.fault.on.map(node => ({ node, clockMs }))
       : [],
   )
-  const hasOwnerWoken = (moment: Moment) =>
-    wakings.some(({ node, clockMs }) => {
+  const hasOwnerReturned = (moment: Moment) =>
+    returns.some(({ node, clockMs }) => {
       const agoMs = moment.clockMs - clockMs
       return agoMs >= 0 && agoMs < QUIET_TAKEOVER_MS && announces(node, address, moment)
     })
@@ -82,7 +82,7 @@ function served(run: Run, { service, address }: Subject): Judge {
     const owesRoute = (node: string) =>
       service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0
     const withoutRoute = able.filter(node => owesRoute(node) && !announces(node, address, moment))
-    const left = service.protocol === 'layer2' ? nodeToLeave(address, moment, hasOwnerWoken(moment)) : undefined
+    const left = service.protocol === 'layer2' ? nodeToLeave(address, moment, hasOwnerReturned(moment)) : undefined
     return [
       ...problemIf(left !== undefined, `the client stays with ${left}, ${although}`),
       ...withoutRoute.map(node => `the router has no route by healthy ${node}`),
@@ -94,15 +94,15 @@ function served(run: Run, { service, address }: Subject): Judge {
 
 /**
  * The client's next hop, if it should have another one. Connections may succeed there, but nobody would notice its
- * failure. A node whose speaker is absent keeps its clients, and so does one that took over while the owner hung:
- * the owner watches both.
+ * failure. A node whose speaker is absent keeps its clients, and so does one that took over while the owner hung or
+ * had no Node object: the owner watches both.
  */
-function nodeToLeave(address: string, moment: Moment, hasOwnerWoken: boolean): string | undefined {
+function nodeToLeave(address: string, moment: Moment, hasOwnerReturned: boolean): string | undefined {
   const { paths, connects, announcers, faults } = moment
   const node = paths[address]?.[0]?.via
   if (node === undefined || !connects[address]) return undefined
   const isReplaced = announcers[address]?.length && !announces(node, address, moment)
-  const hasGivenUp = isReplaced && !hasOwnerWoken && isHealthy(node, moment) && passesCheck(node, moment)
+  const hasGivenUp = isReplaced && !hasOwnerReturned && isHealthy(node, moment) && passesCheck(node, moment)
   return hasGivenUp || !faults.runsPrograms(node) ? node : undefined
 }
 

@@ -1,4 +1,5 @@
 /** The terms of bounds.md: which nodes are healthy, and which can serve a Service. */
+import { DESELECTS } from '../faults/kinds.ts'
 import type { Header, WatchedService } from './history.ts'
 import type { Moment } from './moments.ts'
 
@@ -58,7 +59,7 @@ export function canServe(node: string, service: WatchedService, moment: Moment, 
   const { faults, endpoints } = moment
   const isUsable = (other: string) =>
     service.policy === 'Local' ? other === node : faults.reach(node, other) && faults.runsPrograms(other)
-  if (!isHealthy(node, moment) || isOutdated(node, service, moment) || faults.hit(node, 'node-excluded')) return false
+  if (!isHealthy(node, moment) || isOutdated(node, service, moment) || faults.hit(node, ...DESELECTS)) return false
   if (!endpoints[service.name]?.some(isUsable) || yieldsToSharer(node, service, moment)) return false
   if (service.protocol === 'bgp') return options.bgpNodes.includes(node)
   return !options.requireMajority || hasMajority(node, moment, options.nodes)

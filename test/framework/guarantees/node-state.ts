@@ -1,5 +1,5 @@
 /** What the faults so far have done to a node. Nothing here depends on what MetalLB says about itself. */
-import { type ActiveFaults, ENDS_PROGRAMS, HARMLESS } from '../faults/kinds.ts'
+import { type ActiveFaults, DESELECTS, ENDS_PROGRAMS, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
 import type { Event, Header } from './history.ts'
 
@@ -149,7 +149,7 @@ function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): 
 }
 
 export function isRelabelling(event: Event | undefined): boolean {
-  return event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
+  return event !== undefined && 'fault' in event && ['node-drained', ...DESELECTS].includes(event.fault.kind)
 }
 
 function changedServices({ event, faults }: Step, { services, options }: Header): string[] {

@@ -18,6 +18,7 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
   rollout: 'served-planned',
   'node-drained': 'served-planned',
   'node-excluded': 'served-planned',
+  'node-deleted': 'served-planned',
   'node-hangs': 'served-hang',
   'node-reset': 'served-hang',
   'node-shutdown': 'served-hang',

@@ -1,8 +1,6 @@
 /** A node whose Node object is deleted and created again moves its clients only once, for as long as that is safe. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { nodes } from '../../../src/api/index.ts'
-import { nodeObject } from '../kubernetes/objects.ts'
 import { servicePlan } from '../setup.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
@@ -12,11 +10,11 @@ const services = Array.from({ length: 16 }, (_, i) => servicePlan(i, i % 2 ? 'ar
 async function afterReturn(meanwhile?: (trial: Trial) => Promise<void>): Promise<Trial> {
   const trial = await Trial.start(3, { services, flags: ['--quiet-takeover=60s'] })
   const { owners, world } = trial
-  world.kube.remove(nodes, { name: 'node1' })
+  const register = trial.fault('node-deleted', ['node1'])
   await trial.within(2000, () => trial.isAmong(trial.except('node1')) && trial.isAmong(trial.nodes))
   await world.run(QUIET_MS)
   await meanwhile?.(trial)
-  world.kube.put(nodes, nodeObject('node1', world.faults, true))
+  register()
   await trial.expectOwners(2000, owners)
   return trial
 }

@@ -82,8 +82,8 @@ export class ControlPlane {
     const { kube, faults, now } = this.#world
     const isHeard = this.hearsKubelet(name)
     if (isHeard || !this.#reportedMs.has(name)) this.#reportedMs.set(name, now)
-    const exists = !faults.hit(name, 'node-removed')
-    const ready = exists && now - this.#reportedMs.get(name)! < NOT_READY_MS
+    const exists = !faults.hit(name, 'node-removed', 'node-deleted')
+    const ready = !faults.hit(name, 'node-removed') && now - this.#reportedMs.get(name)! < NOT_READY_MS
     const state = [exists, ready, faults.hit(name, 'node-drained'), faults.hit(name, 'node-excluded')].join()
     if (!exists) kube.remove(nodes, { name })
     else if (this.#written.get(name) !== state) kube.put(nodes, nodeObject(name, faults, ready))

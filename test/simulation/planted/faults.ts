@@ -112,11 +112,11 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   },
   {
     name: 'a speaker that yields an address cancels a timer that a callback has replaced',
-    file: 'control/speaker/announce/conflicts.ts',
+    file: 'control/speaker/layer2/conflicts.ts',
     change: [
       'conflict.timer.cancel()\n      this.#conflicts.delete(key)',
       `const { timer, isContested } = conflict
-      if (isContested) this.#options.lifecycle?.send('reannounce all speakers')
+      if (isContested) this.#options.lifecycle.send('reannounce all speakers')
       timer.cancel()
       this.#conflicts.delete(key)`,
     ],
@@ -125,7 +125,7 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   },
   {
     name: 'a failed API request rejects a promise that nobody awaits',
-    file: 'control/speaker/announce/repetitions.ts',
+    file: 'control/speaker/layer2/clients/repetitions.ts',
     change: ['await watches.roundTrip()', "(await watches.roundTrip()) || (await Promise.reject(new Error('failed')))"],
     breaks: 'no-crash',
     during: ['api-requests-fail'],
