@@ -178,8 +178,8 @@ test('a pass gets its share of a thread that is busy with other work', async () 
     work.decisions += 100 // half a second
     await nextTurn()
   }
-  // A second of work: slices of 50 ms need 20 turns, those of 20 ms need 50.
-  assert.ok(turns >= 20 && turns < 30, `${turns} turns`)
+  // A second of work: slices of 50 Services need 4 turns, those of 50 ms need 20, and unlimited ones 2.
+  assert.ok(turns >= 4 && turns < 10, `${turns} turns`)
 })
 
 test('an announcement that ends before its report gets no event and no series', async t => {

@@ -36,8 +36,11 @@ interface Parts {
 
 /** After this time a pass returns to the event loop, where the news of a dead node may wait. */
 const SLICE_MS = 20
-/** The longest slice. Slices grow to it when other work keeps the thread busy. */
-const MAX_SLICE_MS = 50
+/**
+ * Slices grow when other work keeps the thread busy, until they have reached both of these. Time alone would not do: a
+ * CPU limit stops the process for most of each 100 ms, which would end every slice after a Service or two.
+ */
+const FULL_SLICE = { ms: 50, services: 50 }
 
 /**
  * An orphan is a Service whose owner is no longer a member. After taking over `MANY_ORPHANS`, the speaker pauses for
@@ -160,21 +163,24 @@ export class Passes {
     const { clock } = this.#options
     let pauseMs = 0
     while (keys.size > 0 && !this.#hasLostMember()) {
-      this.#slice(keys, this.#decider(), Math.min(MAX_SLICE_MS, Math.max(SLICE_MS, pauseMs)))
+      this.#slice(keys, this.#decider(), Math.max(SLICE_MS, pauseMs))
       const pausedAtMs = clock.monotonic()
       if (keys.size > 0) await new Promise<void>(resolve => clock.nextTurn!(resolve))
       pauseMs = clock.monotonic() - pausedAtMs
     }
   }
 
-  /** Handles keys until the time of a slice is over, and removes them from the set. */
+  /** Handles keys until the slice is full or its time is over, and removes them from the set. */
   #slice(keys: Set<string>, handle: (key: string) => void, sliceMs = SLICE_MS): void {
     const { clock } = this.#options
-    const endMs = clock.monotonic() + sliceMs
+    const startMs = clock.monotonic()
+    let handled = 0
     for (const key of keys) {
       handle(key)
       keys.delete(key)
-      if (clock.nextTurn !== undefined && clock.monotonic() >= endMs) return
+      handled++
+      const limitMs = handled < FULL_SLICE.services ? sliceMs : Math.min(sliceMs, FULL_SLICE.ms)
+      if (clock.nextTurn !== undefined && clock.monotonic() - startMs >= limitMs) return
     }
   }
 
