@@ -28,7 +28,7 @@ const TABLE: readonly Row[] = [
   ['kernel', 'release', 4.3, 'kernel'],
   ['simulation/fixed', 'release', 11.6, 'simulation --release'],
   ['robustness/lab', 'release', 6, 'robustness --seed 7 --minutes 5'],
-  ['robustness/cpu-limit', 'release', 2.2, 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
+  ['robustness/cpu-limit', 'release', 2.5, 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
   ['robustness/kubernetes', 'release', 6.3, 'robustness --seed 7 --minutes 5 --cluster'],
   ['faults', 'release', 20.6, 'faults'],
   ['slow/bgp-router-returns', 'release', 7.1, 'slow test/interop/bgp-router-returns.slow.test.ts'],
