@@ -16,8 +16,8 @@ const SERVICES = [
   servicePlan(4, 'bgp', 'Local'),
   servicePlan(5, 'bgp', 'Cluster'),
 ]
-/** A slow speaker needs longer than a takeover to decide on these. */
-const MANY_SERVICES = [...SERVICES, ...Array.from({ length: 34 }, (_, i) => servicePlan(SERVICES.length + i))]
+/** A slow speaker needs several slices to decide on these, and longer than a takeover. */
+const MANY_SERVICES = [...SERVICES, ...Array.from({ length: 94 }, (_, i) => servicePlan(SERVICES.length + i))]
 
 /** The guarantees that need a calm time before the incident apply from then on. */
 const BEGIN_MS = boundMs('served')
