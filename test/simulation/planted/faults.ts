@@ -33,7 +33,7 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   {
     name: 'a minority keeps announcing',
     file: 'core/announcement/layer2.ts',
-    change: ['const announces = wins && minority === undefined', 'const announces = wins'],
+    change: ['const announces = wins && veto === undefined', 'const announces = wins'],
     breaks: 'stops',
     during: ['partition', 'one-way-loss'],
     option: 'requireMajority',
