@@ -54,7 +54,7 @@ export function statusOfRouter({ id, sessions }: RouterRow, model: Model): Statu
 
 /** A sentence if the user may not list the kind, or not all of it. `plural` is its name in the API. */
 export function whyUnknown({ cluster }: Model, ...plurals: string[]): string | undefined {
-  const unread = cluster[0]!.unread.filter(text => plurals.includes(text.split(' ')[0]!))
+  const unread = plurals.flatMap(plural => cluster[0]!.unreadByKind[plural] ?? []).sort()
   return unread.length === 0 ? undefined : `Not known: you may not list ${unread.join(', ')}.`
 }
 

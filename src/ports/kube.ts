@@ -24,6 +24,8 @@ export class KubeError extends Error {
   readonly retryAfterMs?: number
   /** The reasons in `details.causes` of the API server's Status, such as `NamespaceTerminating`. */
   readonly causes?: readonly unknown[]
+  /** If a request got no answer: the message without the request. */
+  readonly failure?: string
   /** If no connection was made: the system's code, such as `ECONNREFUSED`, and the host, or the address and port. */
   readonly failedConnection?: { readonly code: string; readonly place: string }
 
@@ -34,7 +36,7 @@ export class KubeError extends Error {
   }
 }
 
-type KubeErrorDetails = Pick<KubeError, 'status' | 'retryAfterMs' | 'causes' | 'failedConnection'>
+type KubeErrorDetails = Pick<KubeError, 'status' | 'retryAfterMs' | 'causes' | 'failure' | 'failedConnection'>
 
 export type CertificateFault = 'expired' | 'notYetValid' | 'otherName' | 'unknownIssuer'
 

@@ -60,9 +60,10 @@ test('an error that has not occurred for ten minutes is new', () => {
 })
 
 const denied = (name: string) => `services "${name}" is forbidden: User "c" cannot update resource "services/status"`
+const unanswered = (path: string, failure: string) => new KubeError('NETWORK', `PUT /${path}: ${failure}`, { failure })
 const API_ERRORS: [string, (service: string) => KubeError, lines: number][] = [
-  ['an unreachable API server', service => new KubeError('NETWORK', `PUT /${service}: connect ECONNREFUSED`), 29],
-  ['an API server that fails in three ways', service => new KubeError('NETWORK', `PUT /: cause ${service}`), 3 * 29],
+  ['an unreachable API server', service => unanswered(service, 'connect ECONNREFUSED'), 29],
+  ['an API server that fails in three ways', service => unanswered('', `cause ${service}`), 3 * 29],
   ['a missing permission', service => new KubeError('FORBIDDEN', denied(service)), 29],
   ['an invalid object', () => new KubeError('INVALID', 'no'), 3 * 29],
 ]

@@ -15,8 +15,6 @@ const MAX_KEY_LENGTH = 2000
 const VARYING_FIELDS = ['from', 'count', 'suppressed']
 /** These fields name the object of a request. If the API server fails for all objects, that is one error. */
 const OBJECT_FIELDS = ['service', 'pool', 'pod', 'node', 'lease', 'key', 'on', 'reason']
-/** The beginning of the message of a failed request. */
-const REQUEST = /^[A-Z]+ \/\S*: /
 
 interface LastingError {
   /** The short texts among the fields of its last line. */
@@ -103,7 +101,7 @@ function apiCauseOf(error: unknown): string | undefined {
   if (!(error instanceof KubeError)) return undefined
   const { code, message } = error
   if (code === 'FORBIDDEN') return deniedActionIn(message)
-  if (code === 'NETWORK') return message.replace(REQUEST, '')
+  if (code === 'NETWORK') return error.failure ?? message
   return code === 'CONFLICT' || code === 'UNAUTHORIZED' || isTransient(error) ? code : undefined
 }
 

@@ -51,8 +51,11 @@ export interface StreamEvents {
   data(bytes: Uint8Array): void
   /** All data was sent, after `write` had returned false. */
   drained(): void
-  /** The connection was closed or could not be made. `code` is the system's name of the error, as `ECONNREFUSED`. */
-  closed(message: string, code?: string): void
+  /**
+   * The connection was closed or could not be made. `code` is the system's name of the error, as `ECONNREFUSED`, and
+   * `syscall` is the call that failed.
+   */
+  closed(message: string, code?: string, syscall?: string): void
 }
 
 export interface Stream {

@@ -204,7 +204,9 @@ export function networkError(request: ApiRequest, error: unknown): KubeError {
   if (error instanceof KubeError && error.status !== undefined) return error
   if (error instanceof CredentialsError) return new KubeError('UNAUTHORIZED', error.message)
   const code = error instanceof KubeError ? error.code : 'NETWORK'
-  return new KubeError(code, `${describe(request)}: ${messageOf(error)}`, {
+  const failure = messageOf(error)
+  return new KubeError(code, `${describe(request)}: ${failure}`, {
+    failure,
     failedConnection: failedConnectionOf(error),
   })
 }

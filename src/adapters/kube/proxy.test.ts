@@ -149,6 +149,7 @@ describe('an API server behind a proxy', () => {
     await assert.rejects(connection.request({ method: 'GET', path: '/api' }), {
       code: 'NETWORK',
       message: /^GET \/api: proxy 127\.0\.0\.1:\d+: HTTP status 407$/,
+      failure: /^proxy 127/,
     })
   })
 })

@@ -89,7 +89,8 @@ export async function watch(
     const error = failure ?? closing
     if (error instanceof KubeError && error.status !== undefined) throw error
     const code = error instanceof KubeError ? error.code : 'NETWORK'
-    throw new KubeError(code, `${what}: ${(error as Error).message}`)
+    const { message } = error as Error
+    throw new KubeError(code, `${what}: ${message}`, { failure: message })
   } finally {
     limits.stop()
     answer.destroy()

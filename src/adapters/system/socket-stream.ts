@@ -26,7 +26,8 @@ export function streamOf(
     if (!over) events.drained()
   })
   socket.once('close', () => {
-    if (!over) events.closed(failure ? messageOf(failure) : 'connection closed by peer', failure?.code)
+    if (!over)
+      events.closed(failure ? messageOf(failure) : 'connection closed by peer', failure?.code, failure?.syscall)
     over = true
   })
   return {
@@ -68,7 +69,7 @@ export function acceptOn(
       connected: () => {},
       data: bytes => events?.data(bytes),
       drained: () => events?.drained(),
-      closed: (message, code) => events?.closed(message, code),
+      closed: (...why) => events?.closed(...why),
     }
     const stream = streamOf(socket, remote, relay, adjusting?.(socket, remote))
     events = accept(stream)

@@ -97,7 +97,7 @@ function printJson(
     print(list.length === 0 ? ']' : '\n  ]')
   }
   printList('{\n  "services"', services, serviceJson)
-  printList(',\n  "changes"', changes)
+  printList(',\n  "changes"', changes, ({ parts, ...change }) => change)
   printList(',\n  "assumptions"', assumptions)
   print('\n}\n')
 }

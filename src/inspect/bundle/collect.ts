@@ -6,7 +6,7 @@ import { STATE_PATH } from '../../speaker-api/index.ts'
 import { diagnoseService, gatherAbout } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
-import { type LiveCluster, podsOf } from '../source/index.ts'
+import { type LiveCluster, podsOf, unreadTexts } from '../source/index.ts'
 import { knownSecrets, leaksIn, withoutSecrets } from './known-secrets.ts'
 import { gatherLogs } from './logs.ts'
 import { BUNDLE_FILE, type BundleFacts, gatherObjects } from './objects.ts'
@@ -64,7 +64,7 @@ async function gatherFiles(live: LiveCluster, { service, decisions, sinceSeconds
     service === undefined ? undefined : diagnose(live, service, decisions),
     http.request({ method: 'GET', path: '/version' }),
   ])
-  const facts: BundleFacts = { namespace, unread: cluster.unread, missing: cluster.missing, ...about?.facts }
+  const facts: BundleFacts = { namespace, unread: unreadTexts(cluster), missing: cluster.missing, ...about?.facts }
   const unread = [...unlisted, ...logs.unread]
   const diagnosis = about && JSON.parse(about.diagnosis)
   const files = new Map<string, string>([

@@ -10,6 +10,7 @@ import {
   kindsFor,
   listSnapshot,
   NOT_QUERIED,
+  partlyReadText,
   type Reader,
   type Scope,
   savedCluster,
@@ -19,9 +20,11 @@ import {
 /** The file with the facts that are not in any object. */
 export const BUNDLE_FILE = 'bundle.json'
 
-export interface BundleFacts extends Health, Pick<Cluster, 'unread' | 'missing' | 'backends'> {
+export interface BundleFacts extends Health, Pick<Cluster, 'missing' | 'backends'> {
   /** Of MetalLB. */
   readonly namespace: string
+  /** As `unreadTexts` gives them. */
+  readonly unread?: readonly string[]
   /** The Service that speakers were queried about. */
   readonly service?: string
   readonly answers?: Answers
@@ -59,7 +62,9 @@ export function recordedIn(
   const known = snapshotOf(objects, reader, namespace).filter(({ type }) => !unknown.includes(type.plural))
   const pluralsFor = (one: Reader) => kindsFor(one, { namespace }).map(({ type }) => type.plural)
   const matters = (kind: string) => pluralsFor(reader).includes(kind) || !pluralsFor('status').includes(kind)
-  const lacking = { unread: facts.unread?.filter(matters), missing: facts.missing?.filter(matters) }
+  const partlyRead = [...new Set(pluralsFor('status'))].filter(kind => facts.unread?.includes(partlyReadText(kind)))
+  const unread = facts.unread?.filter(text => !partlyRead.map(partlyReadText).includes(text))
+  const lacking = { unread: unread?.filter(matters), partlyRead, missing: facts.missing?.filter(matters) }
   const cluster = { ...savedCluster(known), ...more, ...lacking }
   if (key === undefined || service !== key) return { cluster, answers: NOT_QUERIED, isBundle: true }
   return { cluster: { ...cluster, backends }, answers, probes, clues, isBundle: true }

@@ -1,6 +1,7 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
 import { sentence } from '../../core/words.ts'
 import type { ExplainOptions } from '../explain/index.ts'
+import { unreadTexts } from '../source/index.ts'
 import {
   type NodeRow,
   type PartId,
@@ -46,6 +47,8 @@ export interface ClusterRow {
   readonly problems: readonly string[]
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
+  /** The same texts, by the plural name of their kind. */
+  readonly unreadByKind: Readonly<Record<string, readonly string[]>>
   /** Nodes whose speaker did not tell its BGP sessions, and why. */
   readonly silent: readonly string[]
   /** Absent while the API server answers. */
@@ -65,6 +68,7 @@ export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Pa
   const { server, namespace, cluster, sessions } = observed
   const { summary, problems, ...rows } = statusOf(observed, options, smooth)
   const general = problems.filter(({ status, part }) => status === 'fail' && PARTS_OF_ALL_SERVICES.includes(part))
+  const unreadKinds = [...(cluster.unread ?? []), ...(cluster.partlyRead ?? [])]
   return {
     cluster: [
       {
@@ -72,7 +76,8 @@ export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Pa
         server,
         namespace,
         problems: general.map(({ summary }) => sentence(summary)),
-        unread: cluster.unread ?? [],
+        unread: unreadTexts(cluster),
+        unreadByKind: Object.fromEntries(unreadKinds.map(kind => [kind, unreadTexts(cluster, [kind])])),
         silent: silentIn(sessions),
         ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },

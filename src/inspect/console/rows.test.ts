@@ -39,9 +39,11 @@ const STATES = [
 
 test('the row of the cluster says what was not read, and that the API server is lost', () => {
   const row = { id: 'cluster', server: 'api', namespace, problems: [], silent: [] }
-  assert.deepEqual(modelOf(observed(RUNNING, { unread: undefined }), OPTIONS).cluster, [{ ...row, unread: [] }])
+  assert.deepEqual(modelOf(observed(RUNNING, { unread: undefined }), OPTIONS).cluster, [
+    { ...row, unread: [], unreadByKind: {} },
+  ])
   assert.deepEqual(modelOf(observed(RUNNING, { unread: ['secrets'], unreachable: 'timeout' }), OPTIONS).cluster, [
-    { ...row, unread: ['secrets'], lost: 'timeout' },
+    { ...row, unread: ['secrets'], unreadByKind: { secrets: ['secrets'] }, lost: 'timeout' },
   ])
 })
 

@@ -1,5 +1,5 @@
 import { type ExplainOptions, explainService } from '../explain/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { type Cluster, unreadTexts } from '../source/index.ts'
 import { captureOn, outsideOf } from './causes/outside.ts'
 import {
   type ConfigSubject,
@@ -76,14 +76,14 @@ export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
   return diagnosisOf('Configuration', subject.cluster, row => row.config?.(subject))
 }
 
-function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
+function diagnosisOf(subject: string, cluster: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
   const checks = PHASES.flatMap(phase => checksOf(phase, TABLE[phase], find))
   const verdict = verdictOf(checks)
   // What is only a warning by itself may be the cause of a failure in a later phase.
   const statusOf = (phase: Phase) =>
     phase === verdict.phase ? verdict.status : statusOfPhase(checks.filter(check => check.phase === phase))
   const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))
-  return { subject, verdict, phases, checks: withEffectsMarked(checks), unread }
+  return { subject, verdict, phases, checks: withEffectsMarked(checks), unread: unreadTexts(cluster) }
 }
 
 /** A phase passes only if all tests that apply were made. */

@@ -1,12 +1,12 @@
 /** Lists the assumptions of an explanation, for facts that neither objects nor speakers provide. */
 import { PEER_FROM, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { Service } from '../../core/service.ts'
-import type { Answers, Cluster } from '../source/index.ts'
-import { speakerNodes } from '../source/index.ts'
+import { type Answers, type Cluster, speakerNodes, unreadTexts } from '../source/index.ts'
 
 /** One sentence each. */
 export function assumptionsOf(cluster: Cluster, { namespace, name }: Service, answers: Answers): string[] {
-  const { snapshot, endpointSlices, pods, unread = [] } = cluster
+  const { snapshot, endpointSlices, pods } = cluster
+  const unread = unreadTexts(cluster)
   const isOwn = ({ metadata }: { metadata: { namespace?: string; labels?: Record<string, string> } }) =>
     metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name
   const known = speakerNodes(pods) !== undefined || answers.views.some(({ speaker }) => speaker.members !== undefined)

@@ -8,6 +8,7 @@ import {
   type LiveCluster,
   listSnapshot,
   silentAmong,
+  unreadTexts,
 } from '../source/index.ts'
 import type { Facts } from './situation.ts'
 
@@ -29,7 +30,7 @@ export async function readFacts({ kube, namespace, speakers: client }: LiveClust
   ])
   const announced = new Map(metrics.flatMap(({ node, state }) => (state instanceof KubeError ? [] : [[node, state]])))
   const needed = announced.size > 0 ? NEEDED : [...NEEDED, 'l2Statuses']
-  const { unread = [] } = clusterIn(snapshot.filter(kind => isConfiguration(kind) || needed.includes(kind.name)))
+  const unread = unreadTexts(clusterIn(snapshot.filter(kind => isConfiguration(kind) || needed.includes(kind.name))))
   if (unread.length > 0) throw new KubeError('FORBIDDEN', `the user needs permission to list ${unread.join(', ')}`)
   const speakers = states.flatMap(({ node, state }) => {
     if (state instanceof KubeError) return []

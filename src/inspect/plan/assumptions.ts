@@ -1,11 +1,12 @@
 /** Lists the assumptions of a plan, for facts that no object shows. */
 import { gatewayAssumptions } from '../explain/index.ts'
-import { type Cluster, nodeAssumptions, speakerNodes } from '../source/index.ts'
+import { type Cluster, nodeAssumptions, speakerNodes, unreadTexts } from '../source/index.ts'
 import type { PlannedService } from './plan.ts'
 
 /** One sentence each. Protocols that announce nothing are left out. */
 export function planAssumptions(cluster: Cluster, services: readonly PlannedService[]): string[] {
-  const { pods, unread = [] } = cluster
+  const { pods } = cluster
+  const unread = unreadTexts(cluster)
   const announcements = services.flatMap(service => service.announcements)
   const layer2 = announcements.filter(one => one.protocol === 'layer2')
   const selected = layer2.some(({ interfaces }) => interfaces !== 'all')

@@ -13,6 +13,15 @@ export interface PlannedChange {
   /** Addresses, or `address@node` (BGP: `prefix@node`, then ` prepend N` and ` drained` if they apply), sorted. */
   readonly before: readonly string[]
   readonly after: readonly string[]
+  /** What the texts of announcements are made of. Absent for `addresses`. */
+  readonly parts?: { readonly before: Parts; readonly after: Parts }
+}
+
+interface Parts {
+  /** BGP: prefixes. */
+  readonly addresses: readonly string[]
+  /** Each with ` prepend N` and ` drained` if they apply. */
+  readonly nodes: readonly string[]
 }
 
 type Compared = Pick<PlannedService, 'namespace' | 'name' | 'addresses' | 'announcements'>
@@ -49,42 +58,66 @@ function changesOf(before: Compared | undefined, after: Compared | undefined, de
   const announced = (['layer2', 'bgp'] as const).flatMap(protocol => {
     const [old, now] = [placesOf(before, protocol), placesOf(after, protocol)]
     if (isIdentical(old, now)) return []
-    return changeOf(protocol, textsOf(old, now, detail), textsOf(now, old, detail))
+    const [had, has] = [listed(old, now, detail), listed(now, old, detail)]
+    const parts = { before: partsOf(had), after: partsOf(has) }
+    return changeOf(protocol, textsOf(had), textsOf(has)).map(change => ({ ...change, parts }))
   })
   return [...changeOf('addresses', [...(before?.addresses ?? [])], [...(after?.addresses ?? [])]), ...announced]
 }
 
-/** The nodes of each text such as `192.0.2.1/32@ drained`, where the name of a node goes after the `@`. */
-type Places = ReadonlyMap<string, readonly string[]>
+/** The nodes that announce an address or a prefix in the same way. */
+interface Place {
+  readonly address: string
+  /** Follows the name of each node, as ` drained`. */
+  readonly suffix: string
+  readonly nodes: readonly string[]
+}
+
+/** By address and suffix. */
+type Places = ReadonlyMap<string, Place>
 
 function placesOf(service: Compared | undefined, protocol: PlannedAnnouncement['protocol']): Places {
-  const places = new Map<string, readonly string[]>()
-  for (const one of service?.announcements ?? [])
-    if (one.protocol === protocol) places.set(patternOf(one), one.nodes.concat(places.get(patternOf(one)) ?? []))
+  const places = new Map<string, Place>()
+  for (const announcement of service?.announcements ?? []) {
+    if (announcement.protocol !== protocol) continue
+    const { address, suffix, nodes } = placeOf(announcement)
+    const key = address + suffix
+    places.set(key, { address, suffix, nodes: nodes.concat(places.get(key)?.nodes ?? []) })
+  }
   return places
 }
 
-function patternOf(announcement: PlannedAnnouncement): string {
+function placeOf(announcement: PlannedAnnouncement): Place {
+  const { nodes } = announcement
   // A drained node that keeps its layer 2 address changes nothing for clients.
-  if (announcement.protocol === 'layer2') return `${announcement.address}@`
+  if (announcement.protocol === 'layer2') return { address: announcement.address, suffix: '', nodes }
   const { prefix, prepend, drained } = announcement
-  return `${prefix}@${prepend ? ` prepend ${prepend}` : ''}${drained ? ' drained' : ''}`
+  return { address: prefix, suffix: `${prepend ? ` prepend ${prepend}` : ''}${drained ? ' drained' : ''}`, nodes }
 }
 
 function isIdentical(a: Places, b: Places): boolean {
-  return a.size === b.size && [...a].every(([pattern, nodes]) => nodes.join() === b.get(pattern)?.join())
+  return a.size === b.size && [...a].every(([key, { nodes }]) => nodes.join() === b.get(key)?.nodes.join())
 }
 
-function textsOf(places: Places, others: Places, detail: Detail): string[] {
-  return [...places].flatMap(([pattern, nodes]) => {
-    const listed = detail === 'full' ? nodes : shortened(nodes, others.get(pattern))
-    return listed.map(node => pattern.replace('@', () => `@${node}`))
-  })
+function listed(places: Places, others: Places, detail: Detail): Place[] {
+  if (detail === 'full') return [...places.values()]
+  return [...places].map(([key, place]) => ({ ...place, nodes: shortened(place.nodes, others.get(key)?.nodes) }))
+}
+
+function textsOf(places: readonly Place[]): string[] {
+  return places.flatMap(({ address, suffix, nodes }) => nodes.map(node => `${address}@${node}${suffix}`))
+}
+
+function partsOf(places: readonly Place[]): Parts {
+  return {
+    addresses: places.map(({ address }) => address),
+    nodes: places.flatMap(({ suffix, nodes }) => nodes.map(node => node + suffix)),
+  }
 }
 
 function shortened(nodes: readonly string[], others: readonly string[] = []): readonly string[] {
   if (nodes.length <= MAX_LISTED_NODES) return nodes
   const unchanged = new Set(others)
-  const listed = nodes.filter(node => !unchanged.has(node)).slice(0, MAX_LISTED_NODES / 2)
-  return [...listed, `(${nodes.length - listed.length} other nodes)`]
+  const changed = nodes.filter(node => !unchanged.has(node)).slice(0, MAX_LISTED_NODES / 2)
+  return [...changed, `(${nodes.length - changed.length} other nodes)`]
 }

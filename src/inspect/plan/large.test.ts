@@ -38,12 +38,14 @@ test('the second plan of a preview repeats few hashes, and has the owners of a f
 })
 
 test('a short change names the nodes that differ, a full one all', () => {
-  const routesAfter = (detail: 'full' | 'short') => {
+  const routes = (detail: 'full' | 'short') => {
     const preview = previewChange(CLUSTER, [drained('n7')], NAMESPACE, { hash: sha256 }, detail)
-    return preview.kind === 'preview' ? preview.changes.find(({ what }) => what === 'bgp')!.after : []
+    return preview.kind === 'preview' ? preview.changes.find(({ what }) => what === 'bgp') : undefined
   }
-  assert.deepEqual(routesAfter('short'), ['10.1.0.0/32@(39 other nodes)', '10.1.0.0/32@n7 drained'])
-  assert.equal(routesAfter('full').length, 40)
+  assert.deepEqual(routes('short')?.after, ['10.1.0.0/32@(39 other nodes)', '10.1.0.0/32@n7 drained'])
+  assert.deepEqual(new Set(routes('short')?.parts?.after.nodes), new Set(['(39 other nodes)', 'n7 drained']))
+  assert.deepEqual(routes('short')?.parts?.before.addresses, ['10.1.0.0/32'])
+  assert.equal(routes('full')?.after.length, 40)
 })
 
 test('a long preview pauses for other work', async () => {

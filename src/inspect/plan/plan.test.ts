@@ -50,7 +50,8 @@ function addresses(objects: readonly KubeObject[]): Record<string, string> {
   return Object.fromEntries(planned(objects).services.map(({ name, addresses }) => [name, addresses.join(' ')]))
 }
 
-const comparePlans = (...plans: Parameters<typeof compareSteps>) => runAtOnce(compareSteps(...plans))
+const comparePlans = (...plans: Parameters<typeof compareSteps>) =>
+  runAtOnce(compareSteps(...plans)).map(({ parts, ...change }) => change)
 
 test('Services with a valid address keep it, and the others get one in order of age', () => {
   const three = pool(['10.0.0.0-10.0.0.2'])

@@ -91,9 +91,12 @@ function currentState({ services }: Cluster, { services: planned }: Planned) {
 }
 
 /** Kinds that could not be read from the cluster stay unknown, unless the change contains them. */
-function sameUnknowns({ snapshot: before, unread, dhcpLeases }: Cluster, { snapshot, ...cluster }: Cluster): Cluster {
+function sameUnknowns(
+  { snapshot: before, unread, partlyRead, dhcpLeases }: Cluster,
+  { snapshot, ...cluster }: Cluster,
+): Cluster {
   const known = Object.entries(snapshot).filter(([list, objects]: [string, readonly unknown[] | undefined]) => {
     return (objects?.length ?? 0) > 0 || before[list as keyof typeof before] !== undefined
   })
-  return { ...cluster, unread, dhcpLeases, snapshot: Object.fromEntries(known) }
+  return { ...cluster, unread, partlyRead, dhcpLeases, snapshot: Object.fromEntries(known) }
 }

@@ -42,6 +42,8 @@ export interface Cluster extends Omit<Lists, keyof ConfigSnapshot | keyof Always
   readonly backends?: readonly PodResource[]
   /** Kinds that the user may not list, by their plural names. */
   readonly unread?: readonly string[]
+  /** Kinds that the user may list in one namespace only, by their plural names. */
+  readonly partlyRead?: readonly string[]
   /** Kinds that the API server does not know, by their plural names. */
   readonly missing?: readonly string[]
   /** MetalLB's objects in other namespaces. In a running cluster only pools count, and only if it has none. */
@@ -68,10 +70,10 @@ export function clusterIn(snapshot: Snapshot): Cluster {
     l2Statuses = [],
     ...others
   } = listsOf(snapshot.filter(kind => !isConfiguration(kind)))
-  const namesOf = (state: 'denied' | 'missing') =>
+  const pluralsOf = (matches: (kind: Snapshot[number]) => boolean) =>
     snapshot
-      .filter(kind => kind.state === state && (kind.name !== 'dhcpLeases' || usesDhcp(snapshot)))
-      .map(({ type, value }) => (value === undefined ? type.plural : `${type.plural} of other namespaces`))
+      .filter(kind => matches(kind) && (kind.name !== 'dhcpLeases' || usesDhcp(snapshot)))
+      .map(({ type }) => type.plural)
       .sort()
   return {
     ...others,
@@ -79,15 +81,30 @@ export function clusterIn(snapshot: Snapshot): Cluster {
     services,
     endpointSlices,
     l2Statuses,
-    unread: namesOf('denied'),
-    missing: namesOf('missing'),
+    unread: pluralsOf(({ state, value }) => state === 'denied' && value === undefined),
+    partlyRead: pluralsOf(({ state, value }) => state === 'denied' && value !== undefined),
+    missing: pluralsOf(({ state }) => state === 'missing'),
     unreachable: snapshot.find(({ state }) => state === 'unreachable')?.error?.message,
   }
 }
 
 /** Whether the user may not list one of the kinds, or only in one namespace. They are given by their plural names. */
-export function areUnread({ unread = [] }: Cluster, ...kinds: string[]): boolean {
-  return kinds.some(kind => unread.includes(kind) || unread.includes(`${kind} of other namespaces`))
+export function areUnread({ unread = [], partlyRead = [] }: Cluster, ...kinds: string[]): boolean {
+  return kinds.some(kind => unread.includes(kind) || partlyRead.includes(kind))
+}
+
+/** What the user may not list, as messages name it. `kinds` limits that to some plural names. */
+export function unreadTexts(
+  { unread = [], partlyRead = [] }: Pick<Cluster, 'unread' | 'partlyRead'>,
+  kinds?: readonly string[],
+): string[] {
+  const matters = (kind: string) => kinds?.includes(kind) ?? true
+  return [...unread.filter(matters), ...partlyRead.filter(matters).map(partlyReadText)].sort()
+}
+
+/** Bundles store this text, so it cannot change. */
+export function partlyReadText(kind: string): string {
+  return `${kind} of other namespaces`
 }
 
 /** The cluster that files describe. `namespace` is that of MetalLB. */

@@ -10,7 +10,9 @@ export {
   isConfiguration,
   listCluster,
   objectsOf,
+  partlyReadText,
   savedCluster,
+  unreadTexts,
 } from './cluster.ts'
 export { type ClusterObjects, readLive } from './configuration.ts'
 export { allLeases, knownLeases, leasesOf } from './dhcp.ts'

@@ -6,6 +6,7 @@ import { advertisement, node, object, pool, service, slice, speakerPod } from '.
 import { gatherObjects, recordedIn } from '../bundle/index.ts'
 import { clusterIn, listCluster, savedCluster } from './cluster.ts'
 import { readLive } from './configuration.ts'
+import { unreadTexts } from './index.ts'
 import { kindsFor } from './kinds.ts'
 import { ESSENTIAL, listSnapshot, locate, snapshotOf, watchSnapshot } from './snapshot.ts'
 
@@ -47,7 +48,7 @@ function watchesOf(kube: Pick<KubeApi, 'list'>, errors = new Map<string, string>
 
 async function throughBundle(kube: Pick<KubeApi, 'list'>, own?: string) {
   const { objects, cluster } = await gatherObjects(kube, { namespace, own })
-  const facts = { namespace, unread: cluster.unread, missing: cluster.missing }
+  const facts = { namespace, unread: unreadTexts(cluster), missing: cluster.missing }
   return recordedIn([...objects.values()].flat(), facts, 'default/web').cluster
 }
 
@@ -75,7 +76,8 @@ test('what is denied or missing is not known, whichever way it is read', async (
       undefined,
       ['cart'],
     ])
-    assert.deepEqual(cluster.unread, ['ipaddresspools', 'services of other namespaces'])
+    assert.deepEqual([cluster.unread, cluster.partlyRead], [['ipaddresspools'], ['services']])
+    assert.deepEqual(unreadTexts(cluster), ['ipaddresspools', 'services of other namespaces'])
     assert.deepEqual(cluster.missing, ['servicecidrs'])
   }
 })

@@ -145,10 +145,12 @@ test('a shared address counts once, each family by itself, and a full one is a w
 
 test('without the Services of all namespaces, the use of a pool is what the controller has counted', () => {
   const counted = { ...LAN, status: { assignedIPv4: 3, assignedIPv6: 0 } } as KubeObject
-  const unread = ['services of other namespaces']
-  const texts = [counted, LAN].map(one => usageText(status([one, service('web', '192.0.2.10')], { unread }).pools[0]!))
+  const partlyRead = ['services']
+  const texts = [counted, LAN].map(one =>
+    usageText(status([one, service('web', '192.0.2.10')], { partlyRead }).pools[0]!),
+  )
   assert.deepEqual(texts, ['3/4', '?/4'])
-  assert.equal(linesOf(status(WORKING, { unread }))[3], 'unknown pools: not known')
+  assert.equal(linesOf(status(WORKING, { partlyRead }))[3], 'unknown pools: not known')
 })
 
 test('addresses are sorted by their value, and Services without one come last', () => {
@@ -234,26 +236,26 @@ const GUARDED = object(
   { spec: { addresses: ['10.0.0.0/24'], avoidBuggyIPs: true } },
 )
 const WORKER = { ...node('n3'), status: { addresses: [{ type: 'InternalIP', address: '192.0.2.3' }] } }
-const USES: [address: string, unread: string[], state: string, summary: string][] = [
-  ['192.0.2.10', [], 'held', 'belongs to Service default/web, from pool lan'],
-  ['2001:DB8:0::1', [], 'held', 'is shared by Services default/a, default/b'],
-  ['192.0.2.11', [], 'free', 'is free, in pool lan'],
-  ['10.0.0.7', [], 'reserved', 'is in pool guarded, reserved for shop/db: database'],
-  ['10.0.0.255', [], 'reserved', 'is in pool guarded, which never assigns it (avoidBuggyIPs)'],
-  ['192.0.2.3', [], 'cluster', 'is used by the cluster itself: node n3'],
-  ['198.51.100.1', [], 'foreign', 'is in no pool, and no Service has it'],
-  ['198.51.100.1', ['ipaddresspools'], 'unknown', 'belongs to no Service; you may not list the pools'],
+const USES: [address: string, denied: object, state: string, summary: string][] = [
+  ['192.0.2.10', {}, 'held', 'belongs to Service default/web, from pool lan'],
+  ['2001:DB8:0::1', {}, 'held', 'is shared by Services default/a, default/b'],
+  ['192.0.2.11', {}, 'free', 'is free, in pool lan'],
+  ['10.0.0.7', {}, 'reserved', 'is in pool guarded, reserved for shop/db: database'],
+  ['10.0.0.255', {}, 'reserved', 'is in pool guarded, which never assigns it (avoidBuggyIPs)'],
+  ['192.0.2.3', {}, 'cluster', 'is used by the cluster itself: node n3'],
+  ['198.51.100.1', {}, 'foreign', 'is in no pool, and no Service has it'],
+  ['198.51.100.1', { unread: ['ipaddresspools'] }, 'unknown', 'belongs to no Service; you may not list the pools'],
   [
     '192.0.2.11',
-    ['services of other namespaces'],
+    { partlyRead: ['services'] },
     'unknown',
     'belongs to no Service that you may list, and you may not list all',
   ],
 ]
-for (const [address, unread, state, summary] of USES)
+for (const [address, denied, state, summary] of USES)
   test(`${address} ${summary}`, () => {
     const sharing = ['b', 'a'].map(name => service(name, '2001:db8::1'))
-    const cluster = { ...clusterOf([...WORKING, GUARDED, WORKER, ...sharing], namespace), unread }
+    const cluster = { ...clusterOf([...WORKING, GUARDED, WORKER, ...sharing], namespace), ...denied }
     const use = lookUpAddress(cluster, parseAddress(address)!)
     assert.deepEqual([use.state, use.summary], [state, summary])
   })

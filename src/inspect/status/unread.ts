@@ -1,7 +1,7 @@
 /** What could not be read. It is never taken for fine. */
 import { counted } from '../../core/words.ts'
 import { CONFIGURATION_KINDS } from '../diagnose/index.ts'
-import { areUnread } from '../source/index.ts'
+import { areUnread, unreadTexts } from '../source/index.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { Found, PartId } from './problem-row.ts'
 
@@ -29,7 +29,8 @@ export function isKnown(part: PartId, { cluster, selection }: Observed): boolean
 }
 
 export function notKnown(observed: Observed, { services, sessions }: Rows): Found[] {
-  const { unreachable, unread = [] } = observed.cluster
+  const { unreachable } = observed.cluster
+  const unread = unreadTexts(observed.cluster)
   const found: Found[] = []
   const add = (problem: Omit<Found, 'status'>) => found.push({ status: 'unknown', ...problem })
   if (unreachable !== undefined)

@@ -3,6 +3,11 @@ import { test } from 'node:test'
 import type { PlannedChange } from '../../inspect/plan/index.ts'
 import { effectsOf } from './effects.ts'
 
+function partsOf(texts: string) {
+  const pairs = texts.split(' ').map(text => text.split('@'))
+  return { addresses: pairs.map(([address]) => address!), nodes: pairs.map(([, node]) => node!) }
+}
+
 const change = (what: PlannedChange['what'], before: string, after: string): PlannedChange => ({
   namespace: 'shop',
   name: 'web',
@@ -10,6 +15,7 @@ const change = (what: PlannedChange['what'], before: string, after: string): Pla
   kind: 'moves',
   before: before.split(' '),
   after: after.split(' '),
+  parts: what === 'addresses' ? undefined : { before: partsOf(before), after: partsOf(after) },
 })
 const NEW_ADDRESS = change('addresses', '192.0.2.1', '192.0.2.2')
 

@@ -14,23 +14,19 @@ export function effectsOf(changes: readonly PlannedChange[]): Effect[] {
   const serviceOf = ({ namespace, name }: PlannedChange) => `${namespace}/${name}`
   const readdressed = new Set(changes.filter(({ what }) => what === 'addresses').map(serviceOf))
   return changes.flatMap((change): Effect[] => {
-    const { what, kind, before, after } = change
+    const { what, kind, before, after, parts } = change
     const effect = { service: serviceOf(change), kind, before, after }
-    if (what === 'addresses') return [{ ...effect, what: 'Address' }]
+    if (parts === undefined) return [{ ...effect, what: 'Address' }]
     const protocol = what === 'bgp' ? 'BGP' : 'Layer 2'
-    const nodes = { before: partsOf(before, NODE), after: partsOf(after, NODE) }
+    const nodes = { before: distinct(parts.before.nodes), after: distinct(parts.after.nodes) }
     if (nodes.before.join() !== nodes.after.join()) return [{ ...effect, ...nodes, what: `${protocol} node` }]
     if (readdressed.has(effect.service)) return []
-    const isSameAddresses = partsOf(before, ADDRESS).join() === partsOf(after, ADDRESS).join()
-    if (isSameAddresses) return [{ ...effect, what: `${protocol} announcement` }]
-    return [{ ...effect, before: partsOf(before, ADDRESS), after: partsOf(after, ADDRESS), what: `${protocol} prefix` }]
+    const addresses = { before: distinct(parts.before.addresses), after: distinct(parts.after.addresses) }
+    if (addresses.before.join() === addresses.after.join()) return [{ ...effect, what: `${protocol} announcement` }]
+    return [{ ...effect, ...addresses, what: `${protocol} prefix` }]
   })
 }
 
-/** The places in `ADDRESS@NODE`. */
-const ADDRESS = 0
-const NODE = 1
-
-function partsOf(announcements: readonly string[], place: number): string[] {
-  return [...new Set(announcements.map(text => text.split('@')[place]!))].sort()
+function distinct(texts: readonly string[]): string[] {
+  return [...new Set(texts)].sort()
 }

@@ -120,6 +120,13 @@ test('a push/pull sends the state at the time when the connection is established
   streams.stop()
 })
 
+test('the cause of a refused push/pull does not name the node', async () => {
+  const asked = streams.pushPull(PEER, 7946, true, 1000)
+  const message = 'connect ECONNREFUSED 10.0.0.2:7946'
+  dialled!.events.closed(message, 'ECONNREFUSED', 'connect')
+  await assert.rejects(asked, { message, cause: 'connect ECONNREFUSED' })
+})
+
 test('push/pull fails if the remote state cannot be merged', async () => {
   mergeFails = true
   const asked = streams.pushPull(PEER, 7946, false, 1000)

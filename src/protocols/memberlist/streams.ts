@@ -45,7 +45,10 @@ export class Streams {
     this.#options = options
   }
 
-  /** Exchanges the full state with one node. Rejects with the reason if that fails. */
+  /**
+   * Exchanges the full state with one node. Rejects with the reason if that fails. If no connection was made, the
+   * error's `cause` says why without naming the node.
+   */
   pushPull(address: Address, port: number, join: boolean, withinMs: number): Promise<void> {
     const { state, merge } = this.#options
     return new Promise((resolve, reject) => {
@@ -54,8 +57,8 @@ export class Streams {
         port,
         () => state(join),
         withinMs,
-        answer => {
-          if (typeof answer === 'string') return reject(new Error(answer))
+        (answer, connectFailure) => {
+          if (typeof answer === 'string') return reject(new Error(answer, { cause: connectFailure }))
           if (answer.kind === 'error') return reject(new Error(`remote error: ${answer.error}`))
           if (answer.kind !== 'pushPull') return reject(new Error(`${answer.kind} instead of a push/pull`))
           try {
@@ -149,7 +152,7 @@ export class Streams {
     port: number,
     request: () => Message,
     withinMs: number,
-    done: (answer: Message | string) => void,
+    done: (answer: Message | string, connectFailure?: string) => void,
     retryKey?: Aead,
   ): void {
     const { connect, source, keys, clock } = this.#options
@@ -161,7 +164,7 @@ export class Streams {
       const hasOtherKey = exchange.key !== undefined && exchange.key !== key
       if (isError && hasOtherKey && retryKey === undefined)
         this.#request(address, port, request, Math.max(0, deadlineMs - clock.monotonic()), done, exchange.key)
-      else done(answer)
+      else done(answer, exchange.connectFailure)
     })
     const events = { ...exchange.events, connected: () => this.#write(stream, request(), key) }
     const stream = connect({ address, port, ...(source && { source }) }, events)
@@ -192,6 +195,7 @@ export class Streams {
 
 /** Reads one message from a connection. */
 class Exchange {
+  connectFailure: string | undefined
   stream: Stream | undefined
   /** Set if the message was invalid. */
   error: PacketError | undefined
@@ -221,7 +225,10 @@ class Exchange {
       connected: () => {},
       data: bytes => this.#receive(bytes),
       drained: () => {},
-      closed: message => this.end(message),
+      closed: (message, code, syscall) => {
+        if (syscall === 'connect') this.connectFailure = `connect ${code}`
+        this.end(message)
+      },
     }
   }
 

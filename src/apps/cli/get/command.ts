@@ -2,7 +2,7 @@
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { Failed } from '../../../inspect/failed.ts'
-import { areUnread, type Cluster } from '../../../inspect/source/index.ts'
+import { type Cluster, unreadTexts } from '../../../inspect/source/index.ts'
 import { querySessions, type RouterSessions, rowsOf } from '../../../inspect/status/index.ts'
 import { type Command, EXIT, type Flags, UsageError } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'
@@ -84,7 +84,5 @@ function requestIn([first = '', ...names]: readonly string[]): { table: Table; n
 
 /** The Services of other namespaces are not missed if one namespace was requested. */
 function unreadFor({ needs }: Table, cluster: Cluster, namespace: string | undefined): string[] {
-  return (cluster.unread ?? []).filter(kind =>
-    namespace === undefined ? areUnread({ ...cluster, unread: [kind] }, ...needs) : needs.includes(kind),
-  )
+  return unreadTexts(namespace === undefined ? cluster : { unread: cluster.unread }, needs)
 }

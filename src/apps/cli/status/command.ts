@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/controls.ts'
+import { unreadTexts } from '../../../inspect/source/index.ts'
 import { observe, statusOf } from '../../../inspect/status/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
@@ -66,7 +67,7 @@ async function look(values: Values): Promise<Shown> {
     problems,
     pools,
     routers,
-    unread: observed.cluster.unread ?? [],
+    unread: unreadTexts(observed.cluster),
   }
 }
 

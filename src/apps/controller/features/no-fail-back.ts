@@ -1,7 +1,7 @@
 /** Builds `--no-fail-back`. Without the flag it removes the records, so that addresses return. */
 import { configurationStates, PROXY_REPLACEMENT_ANNOTATION, serviceL2Statuses, services } from '../../../api/index.ts'
 import { OwnerRecorder } from '../../../control/controller/owners/index.ts'
-import { missingNodeError, stateOf } from '../../../control/shared/config/index.ts'
+import { lacksNodeObject, stateOf } from '../../../control/shared/config/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function noFailBack(context: ControllerContext): ControllerFeature {
@@ -12,7 +12,7 @@ export function noFailBack(context: ControllerContext): ControllerFeature {
     services: informers.of(services, { whole: true }),
     statuses: flags['no-fail-back'] ? further.of(serviceL2Statuses, { namespace }) : undefined,
     proxyReplacementOn: node => stateOn(node)?.metadata.annotations?.[PROXY_REPLACEMENT_ANNOTATION],
-    runsWithoutNodeObject: node => stateOn(node)?.status?.errorSummary === missingNodeError(node),
+    runsWithoutNodeObject: node => lacksNodeObject(stateOn(node)),
     lbClass: flags['lb-class'],
     conditions: flags['service-conditions'],
     annotations: flags['service-annotations'],

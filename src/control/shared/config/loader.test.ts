@@ -23,6 +23,7 @@ import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import type { SyncResult } from '../sync.ts'
 import { ConfigLoader } from './loader.ts'
+import { lacksNodeObject } from './state.ts'
 
 const NAMESPACE = 'metallb-system'
 const STALE = 'metallb_k8s_client_config_stale_bool'
@@ -686,11 +687,13 @@ test('a speaker without its Node object applies changes with the last labels', a
   setup.kube.remove(nodes, { name: 'w1' })
   await setup.settle()
   assert.deepEqual([setup.verdict.result, setup.verdict.message], ['Unknown', 'failed to get node for w1'])
+  assert.equal(lacksNodeObject(setup.state), true)
   await putL2Advertisement(setup, { nodeSelectors: [{ matchLabels: { rack: 'r1' } }] })
   assert.deepEqual([...setup.applied.at(-1)!.l2Advertisements[0]!.nodes], ['w1'])
   setup.kube.put(nodes, { metadata: { name: 'w1', labels: { rack: 'r2' } } })
   await setup.settle()
   assert.deepEqual([setup.verdict, setup.applied.at(-1)!.l2Advertisements[0]!.nodes.size], [VALID, 0])
+  assert.equal(lacksNodeObject(setup.state), false)
 })
 
 test('the controller applies the deletion of a pool at once', async () => {

@@ -13,7 +13,7 @@ import { KnownNodes } from './known-nodes.ts'
 import { type ClientMetrics, clientMetrics, type OutcomeTimes, outcomeTimes } from './metrics.ts'
 import { parseValidParts, type ValidParts } from './parts.ts'
 import { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
-import { missingNodeError, StateReporter } from './state.ts'
+import { StateReporter } from './state.ts'
 import { differences, type Generations, generationsOf, refusalOf } from './status.ts'
 
 export interface ConfigLoaderOptions {
@@ -227,10 +227,10 @@ export class ConfigLoader implements Task {
    * the next attempt.
    */
   #missing(node: string): 'done' {
-    const message = missingNodeError(node)
+    const message = `failed to get node for ${node}` // the controller of 0.4.0 compares this text
     this.#log.error({ message, error: `node "${node}" not found` })
     this.#refuseFor(message)
-    this.#state.report({ kind: 'unreadable', message })
+    this.#state.report({ kind: 'nodeMissing', message })
     return 'done'
   }
 

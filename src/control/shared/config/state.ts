@@ -15,8 +15,8 @@ export type LoadResult =
   | { kind: 'valid' }
   /** The configuration is wrong. */
   | { kind: 'invalid'; message: string }
-  /** The configuration could not be read. */
-  | { kind: 'unreadable'; message: string }
+  /** The speaker's node has no Node object. */
+  | { kind: 'nodeMissing'; message: string }
 
 export interface StateOptions {
   readonly kube: KubeApi
@@ -52,9 +52,9 @@ export function nodeOfState({ metadata }: ConfigurationStateResource): string {
   return metadata.labels?.[NODE_LABEL] ?? metadata.name
 }
 
-/** The `errorSummary` of a speaker that runs on a node without a Node object. */
-export function missingNodeError(node: string): string {
-  return `failed to get node for ${node}`
+/** Whether the speaker reports that its node has no Node object. */
+export function lacksNodeObject(state: ConfigurationStateResource | undefined): boolean {
+  return state?.status?.conditions?.some(({ reason }) => reason === OUTCOMES.nodeMissing.reason) ?? false
 }
 
 type Status = NonNullable<ConfigurationStateResource['status']>
@@ -186,7 +186,7 @@ const OUTCOMES = {
   pending: { result: 'Unknown', status: 'Unknown', reason: 'NotLoadedYet' },
   valid: { result: 'Valid', status: 'True', reason: 'Reconciled' },
   invalid: { result: 'Invalid', status: 'False', reason: 'ConfigurationError' },
-  unreadable: { result: 'Unknown', status: 'False', reason: 'InfraError' },
+  nodeMissing: { result: 'Unknown', status: 'False', reason: 'InfraError' },
 } as const
 
 function ownerOf({ name, uid }: { name: string; uid: string }): OwnerReference {

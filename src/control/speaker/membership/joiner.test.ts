@@ -33,7 +33,8 @@ function subject(members: string[], reachable: string[] = [], refusing: string[]
       joins.push(text)
       if (hanging.includes(text)) await sleep(clock, withinMs)
       if (reachable.includes(text)) present.add(text)
-      else if (refusing.includes(text)) throw new Error(`connect ECONNREFUSED ${text}:7946`)
+      else if (refusing.includes(text))
+        throw new Error(`connect ECONNREFUSED ${text}:7946`, { cause: 'connect ECONNREFUSED' })
       else if (!present.has(text)) throw new Error('connection timed out')
     },
   })

@@ -193,7 +193,8 @@ export class Joiner {
       for (let target = waiting.shift(); target !== undefined && !this.#stopped; target = waiting.shift()) {
         const text = formatAddress(target)
         if (present().has(text)) continue // learned from the state of another speaker
-        const failed = (error: unknown) => void failures.push({ address: text, why: (error as Error).message })
+        const failed = (error: Error) =>
+          void failures.push({ address: text, why: String(error.cause ?? error.message) })
         await join(target, this.#joinMs).catch(failed)
       }
     }
@@ -237,6 +238,6 @@ export class Joiner {
 /** Names addresses and causes apart, so that the text stays the same while the same speakers are down. */
 function describeFailures(failures: readonly Failure[]): string {
   const addresses = failures.map(({ address }) => address)
-  const causes = new Set(failures.map(({ address, why }) => why.split(` ${address}:`)[0]))
+  const causes = new Set(failures.map(({ why }) => why))
   return `${addresses.sort().join(', ')}: ${[...causes].sort().join('; ')}`
 }

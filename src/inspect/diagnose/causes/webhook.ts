@@ -1,7 +1,7 @@
 /** Why the API server does not reach the webhook: each object on the path is compared with the controller. */
 import type { PodResource } from '../../../api/index.ts'
 import { shortList } from '../../../core/words.ts'
-import { containerOf, podsOf, settingOf } from '../../source/index.ts'
+import { areUnread, containerOf, podsOf, settingOf } from '../../source/index.ts'
 import type { Known } from '../facts.ts'
 import type { Fault } from '../finding.ts'
 import { webhookErrorIn } from '../foreign/kubernetes.ts'
@@ -45,7 +45,7 @@ function whyNotServed(pod: PodResource): Fault | undefined {
 
 function whyMisdirected(error: string, pod: PodResource, port: number, { cluster }: Known): Fault | undefined {
   const { name, namespace } = webhookErrorIn(error)
-  if (name === undefined || cluster.unread?.some(kind => kind.startsWith('services'))) return undefined
+  if (name === undefined || areUnread(cluster, 'services')) return undefined
   const service = cluster.services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
   if (service === undefined)
     return {
