@@ -13,6 +13,6 @@ export class Readiness {
   /** Ends the startup check. From now on the tasks decide. */
   follow(tasks: readonly Task[]): void {
     delete this.checks.startup
-    for (const task of tasks) this.checks[task.name.replaceAll(' ', '-')] = () => task.ready()
+    for (const task of tasks) this.checks[task.name.replaceAll(' ', '-')] = () => task.ready?.() ?? true
   }
 }

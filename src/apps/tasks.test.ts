@@ -8,7 +8,7 @@ function recorded(trace: string[], name: string, fails?: 'start' | 'stop'): Task
     trace.push(`${what} ${name}`)
     if (fails === what) throw new Error(`${name} does not ${what}`)
   }
-  return { name, start: () => act('start'), stop: () => act('stop'), ready: () => true }
+  return { name, start: () => act('start'), stop: () => act('stop') }
 }
 
 test('tasks start in order and stop in reverse order, even if one fails to stop', async () => {

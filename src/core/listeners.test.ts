@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Listeners } from './listeners.ts'
+import { Listeners, Subscriptions } from './listeners.ts'
 
 test('listeners are called in order until they are removed', () => {
   const calls: string[] = []
@@ -25,4 +25,14 @@ test('a listener removed during a call is not called, and a new one only the nex
   assert.deepEqual(calls, [])
   listeners.notify()
   assert.deepEqual(calls, ['new'])
+})
+
+test('each subscription ends once, also if its task is stopped twice', () => {
+  const ended: string[] = []
+  const subscriptions = new Subscriptions()
+  subscriptions.add(undefined, () => ended.push('a'))
+  subscriptions.add(() => ended.push('b'))
+  subscriptions.end()
+  subscriptions.end()
+  assert.deepEqual(ended, ['a', 'b'])
 })

@@ -16,3 +16,22 @@ export class Listeners<T = void> {
 
 /** Adds a listener for an event. Returns a function that removes it. */
 export type Subscribe = (listener: () => void) => () => void
+
+/** Collects the functions that remove listeners, so that a task can end all of its subscriptions. */
+export class Subscriptions {
+  readonly #removers: ((() => void) | undefined)[] = []
+
+  /** Undefined stands for an optional source that is absent. */
+  add(...removers: ((() => void) | undefined)[]): void {
+    this.#removers.push(...removers)
+  }
+
+  /** True from the first `add` until `end`. */
+  get isActive(): boolean {
+    return this.#removers.length > 0
+  }
+
+  end(): void {
+    for (const remove of this.#removers.splice(0)) remove?.()
+  }
+}

@@ -1,5 +1,6 @@
 /** Plays kube-proxy on every node: updates the nftables rules when Services or EndpointSlices change. */
 import type { EndpointSliceResource, ServiceResource } from '../api/kubernetes/index.ts'
+import { Subscriptions } from '../core/listeners.ts'
 import type { Informer } from '../ports/index.ts'
 import { must } from './command.ts'
 import { inside } from './network.ts'
@@ -22,7 +23,7 @@ export class KubeProxy {
   readonly #options: KubeProxyOptions
   readonly #written = new Map<string, string>()
   readonly #stoppedOn = new Set<string>()
-  readonly #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #timer: NodeJS.Timeout | undefined
   #isPaused = false
   #work: Promise<void> = Promise.resolve()
@@ -35,14 +36,14 @@ export class KubeProxy {
 
   start(): void {
     const { services, slices } = this.#options
-    this.#subscriptions.push(
+    this.#subscriptions.add(
       services.subscribe(() => this.#scheduleSync()),
       slices.subscribe(() => this.#scheduleSync()),
     )
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     clearTimeout(this.#timer)
     await this.#work
   }

@@ -4,6 +4,6 @@ export interface Task {
   start(): Promise<void> | void
   /** Resolves when everything that it started has ended. */
   stop(): Promise<void> | void
-  /** True, or a sentence that says what the task is waiting for. */
-  ready(): true | string
+  /** True, or a sentence that says what the task is waiting for. Absent: the task is always ready. */
+  ready?(): true | string
 }

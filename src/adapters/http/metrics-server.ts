@@ -89,10 +89,6 @@ export class MetricsServer implements Task {
     if (this.#server !== undefined) await close(this.#server)
   }
 
-  ready(): true {
-    return true
-  }
-
   #reportFingerprint({ cert }: KeyPair): void {
     this.#options.serves?.(new X509Certificate(cert).fingerprint256)
   }

@@ -48,10 +48,6 @@ export class ProbeServer implements Task {
     await close(this.server)
   }
 
-  ready(): true {
-    return true
-  }
-
   #answer({ pathname, searchParams }: URL): Answer {
     const [, probe = '', check = ''] = pathname.split('/')
     if (pathname.split('/').length > 3 || (probe !== 'healthz' && probe !== 'readyz')) return notFound()

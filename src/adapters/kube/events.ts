@@ -66,10 +66,6 @@ export class KubeEventRecorder implements EventRecorder, Task {
 
   start(): void {}
 
-  ready(): true {
-    return true
-  }
-
   /** Waits a moment for queued events, then drops them. */
   async stop(): Promise<void> {
     const { clock, log } = this.#options

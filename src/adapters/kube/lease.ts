@@ -78,11 +78,6 @@ export class LeaderElection implements Task {
     this.#running ??= this.#run()
   }
 
-  /** A process that does not lead is ready too. */
-  ready(): true {
-    return true
-  }
-
   async stop(): Promise<void> {
     this.#stopping.abort()
     await this.#running

@@ -64,7 +64,6 @@ function allocationTasks(parts: ControllerParts, clusterUse: ClusterUse): Task[]
     name: 'further caches',
     start: () => parts.further.start(),
     stop: () => parts.further.stop(),
-    ready: () => true,
   }
   return [
     ...tasksAt('beforeAllocation', features),

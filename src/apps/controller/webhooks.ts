@@ -66,7 +66,7 @@ function lateRequests({ flags, clock }: Platform<ControllerFlags>, server: Webho
     server.part()
     return sleep(clock, delayMs)
   }
-  return { name: 'late webhook requests', start() {}, stop, ready: () => true }
+  return { name: 'late webhook requests', start() {}, stop }
 }
 
 function mountedFiles({ flags, log, clock }: Platform<ControllerFlags>, serving: ServingPair): Task {
@@ -79,7 +79,6 @@ function mountedFiles({ flags, log, clock }: Platform<ControllerFlags>, serving:
       directory.watch(changed => serving.offer('files', changed))
     },
     stop: () => directory.stop(),
-    ready: () => true,
   }
 }
 

@@ -35,7 +35,6 @@ export const composeFrrK8s: ComposeBackend = (platform, routes) => {
     name: 'reports of frr-k8s',
     start: () => further.start(),
     stop: () => further.stop(),
-    ready: () => true,
   }
   const backend = new FrrK8sSessions({
     node,

@@ -65,10 +65,6 @@ export class KeyReload implements Task {
     this.#watcher?.close()
   }
 
-  ready(): true {
-    return true
-  }
-
   /** Ignores a missing or empty Secret, so that encryption is never turned off in a running process. */
   #reload(): void {
     try {

@@ -35,10 +35,6 @@ export class RuleRemoval implements Task {
 
   start(): void {}
 
-  ready(): true {
-    return true
-  }
-
   async stop(): Promise<void> {
     const { kernel, log } = this.#options
     const keeps = await this.#expectsSuccessor()

@@ -9,6 +9,7 @@ import {
   metalLBs,
   namespaces,
 } from '../../api/index.ts'
+import { Subscriptions } from '../../core/listeners.ts'
 import { apiVersionOf, type KubeObject, type OwnerReference, objectKey, type ResourceType } from '../../core/object.ts'
 import type { Clock, Informer, KubeApi, Logger, Task } from '../../ports/index.ts'
 import { WorkQueue } from '../shared/queue.ts'
@@ -56,7 +57,7 @@ export class Operator implements Task {
   readonly name = 'operator'
   readonly #options: OperatorOptions
   readonly #queue: WorkQueue
-  readonly #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #active = false
   #refusal: InstallProblem | undefined
   /** Generations of the objects that were applied last, by kind and name. */
@@ -75,7 +76,7 @@ export class Operator implements Task {
 
   start(): void {
     const { sources } = this.#options
-    this.#ends.push(
+    this.#subscriptions.add(
       sources.metalLBs.subscribe(change => {
         // Its status is written here, and changes no generation.
         const isSame =
@@ -93,7 +94,7 @@ export class Operator implements Task {
   }
 
   async stop(): Promise<void> {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     await this.#queue.stop()
   }
 

@@ -55,7 +55,7 @@ export class Machine {
   /** True, or why the speaker's Pod is not ready. */
   ready(): true | string {
     if (this.speaker === undefined || this.speaker.isStopping || this.speaker.process.frozen) return 'no speaker runs'
-    return this.speaker.tasks.map(task => task.ready()).find(answer => answer !== true) ?? true
+    return this.speaker.tasks.map(task => task.ready?.() ?? true).find(answer => answer !== true) ?? true
   }
 
   /** Follows the faults. */

@@ -52,7 +52,6 @@ export function buildUpstreamSpeaker({ world, node, process }: SpeakerSurroundin
       void join()
     },
     stop: () => list.leave(LEAVE_MS),
-    ready: () => true,
   }
   return { tasks: [thread.client, membership], thread }
 }

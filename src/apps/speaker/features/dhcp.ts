@@ -59,7 +59,6 @@ export function dhcp(context: SpeakerContext & { readonly kube: KubeClient }): S
       await loading
       await Promise.all([further.stop(), clients?.stop()])
     },
-    ready: () => true,
   }
 
   /** Resolves when the leases are read, or none are needed. */

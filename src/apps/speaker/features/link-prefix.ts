@@ -21,7 +21,6 @@ export function linkPrefixes({ responder, annotations, clock, log }: SpeakerCont
     name: 'link prefixes',
     start: () => {},
     stop: async () => (await listener)?.close(),
-    ready: () => true,
   }
   const oldPrefixes = new OldPrefixTimer(clock, config => announce(config))
   return {

@@ -13,6 +13,7 @@ import {
   type ValidatingWebhookConfigurationResource,
   validatingWebhookConfigurations,
 } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../../core/object.ts'
 import { formatReason } from '../../../core/reason.ts'
 import {
@@ -73,7 +74,7 @@ export class CertificateRotation implements Task {
   readonly #options: RotationOptions
   readonly #log: Logger
   readonly #queue: WorkQueue
-  readonly #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #problem = ''
   /** What was last verified with success, and in which period of ACCEPTED_MS. */
   #accepted = ''
@@ -88,7 +89,7 @@ export class CertificateRotation implements Task {
   start(): void {
     const { sources } = this.#options
     const watch = <T extends KubeObject>(informer: Informer<T>, ref: ObjectRef) =>
-      this.#ends.push(
+      this.#subscriptions.add(
         informer.subscribe(({ object }) => {
           if (objectKey(object.metadata) === objectKey(ref)) this.#queue.add(KEY)
         }),
@@ -101,7 +102,7 @@ export class CertificateRotation implements Task {
   }
 
   async stop(): Promise<void> {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     await this.#queue.stop()
   }
 

@@ -4,6 +4,7 @@ import type { Allocator, KnownLease } from '../../../core/allocator/index.ts'
 import { type DhcpLease, knownLeaseOf, leaseChanges } from '../../../core/dhcp/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { refOf } from '../../../core/object.ts'
 import type { Change, Informer } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
@@ -51,7 +52,7 @@ export class LeaseController {
   /** By lease: what the allocator was told. Undefined before the first time. */
   #told: Map<string, KnownLease> | undefined
   #isPassDue = false
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: LeaseControllerOptions) {
     this.#options = options
@@ -63,17 +64,17 @@ export class LeaseController {
 
   start(): void {
     const { leases, services, allocation } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       leases.subscribe(change => this.#leaseChanged(change)),
       services.subscribe(() => this.#passSoon()),
       allocation.onDecision(key => this.#decided(key)),
       allocation.onUsage(() => this.#passSoon()),
-    ]
+    )
     void leases.whenSynced().then(() => this.#passSoon())
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#isPassDue = true // keeps the alarm from being set again
     this.#alarm.set(undefined)
     this.#reporter.clear()

@@ -9,6 +9,7 @@ import {
 } from '../../../api/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { choosePrefix, endOf, nextStatus, type PrefixStatus } from '../../../core/link-prefix/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Informer, KubeApi, KubeError } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { PrefixReporter, type PrefixReporterOptions } from './reporter.ts'
@@ -37,7 +38,7 @@ export class PrefixFollower {
   readonly #reporter: PrefixReporter
   readonly #due = new Set<string>()
   #pools: readonly Pool[] = []
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: PrefixFollowerOptions) {
     const { clock, log } = options
@@ -49,19 +50,19 @@ export class PrefixFollower {
   start(): void {
     const { pools, states, pods, cleared } = this.#options
     const changed = () => this.#schedule(this.#followed)
-    this.#subscriptions = [
+    this.#subscriptions.add(
       ...[pools, states, pods].map(informer => informer.subscribe(changed)),
       pools.subscribe(change => {
         if (change.kind === 'updated' && change.before.status?.linkPrefix && !change.object.status?.linkPrefix)
           cleared()
       }),
-    ]
+    )
     void Promise.all([states.whenSynced(), pods.whenSynced()]).then(changed)
     this.#queue.start()
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     await this.#queue.stop()
     this.#reporter.keepOnly([])
   }

@@ -101,10 +101,6 @@ export class SecretRestorer implements Task {
     await this.#restoreIfMissing()
   }
 
-  ready(): true {
-    return true
-  }
-
   get #isMissing(): boolean {
     const { secrets, namespace, name } = this.#options
     return secrets.synced && secrets.get({ namespace, name }) === undefined

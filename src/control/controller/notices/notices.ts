@@ -10,6 +10,7 @@ import {
 import { clusterUseProblems } from '../../../core/allocator/index.ts'
 import { admit, notAdvertised } from '../../../core/announcement/index.ts'
 import type { Config, Pool } from '../../../core/config/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { handlesClass, type Service } from '../../../core/service.ts'
 import {
@@ -51,7 +52,7 @@ export class Notices implements Task {
   readonly #reported = new ReportedNotices()
   /** Notices about the configuration in force. */
   #current: readonly Notice[] = []
-  #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #timer: Timer | undefined
   #active = false
 
@@ -61,23 +62,19 @@ export class Notices implements Task {
 
   start(): void {
     const { sources, services } = this.#options
-    this.#ends = sourcesOf(sources).map(([source, informer]) =>
-      informer.subscribe(change => {
-        if (changeMatters(sources, source, change)) this.#reviewSoon()
-      }),
-    )
-    this.#ends.push(services.subscribe(() => this.#reviewSoon()))
-    const end = this.#options.clusterUse?.onChange(() => this.#reviewSoon())
-    if (end !== undefined) this.#ends.push(end)
+    for (const [source, informer] of sourcesOf(sources))
+      this.#subscriptions.add(
+        informer.subscribe(change => {
+          if (changeMatters(sources, source, change)) this.#reviewSoon()
+        }),
+      )
+    this.#subscriptions.add(services.subscribe(() => this.#reviewSoon()))
+    this.#subscriptions.add(this.#options.clusterUse?.onChange(() => this.#reviewSoon()))
   }
 
   stop(): void {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     this.setActive(false)
-  }
-
-  ready(): true {
-    return true
   }
 
   /** A new leader does not know which events the old one wrote, and writes them again. */

@@ -50,11 +50,6 @@ export class FirstReports implements Task {
     this.#resolve()
   }
 
-  /** The webhooks must answer meanwhile. */
-  ready(): true {
-    return true
-  }
-
   /** 0 if a speaker runs already, or if the Pods cannot be read. */
   async #startingSpeakers(): Promise<number> {
     const { states, kube, namespace } = this.#options

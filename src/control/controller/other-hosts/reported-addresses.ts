@@ -64,10 +64,6 @@ export class ReportedAddresses implements Task {
     for (const { expiry } of this.#addresses.values()) expiry?.cancel()
   }
 
-  ready(): true {
-    return true
-  }
-
   /** Addresses in a Node's status are left out, because small clusters request them on purpose. */
   updateMetrics(): void {
     const { services, clusterUse, lbClass } = this.#options

@@ -11,6 +11,7 @@ import {
   services,
 } from '../../../api/index.ts'
 import { hasQuirk } from '../../../core/data-plane.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
 import { handlesClass } from '../../../core/service.ts'
 import { recordOf } from '../../../core/service-records.ts'
@@ -59,7 +60,7 @@ export class OwnerRecorder implements Task {
   readonly #statuses = new Map<string, readonly ServiceL2StatusResource[]>()
   /** For each Service whose record is outdated: the right one, and since when it has been right. */
   readonly #pending = new Map<string, { readonly owner: string | undefined; readonly sinceMs: number }>()
-  #subscriptions: ((() => void) | undefined)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: OwnerRecorderOptions) {
     this.#options = options
@@ -70,20 +71,16 @@ export class OwnerRecorder implements Task {
 
   start(): void {
     const { services, statuses } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       services.subscribe(({ object }) => this.#review(objectKey(object.metadata))),
       statuses?.subscribe(change => this.#statusChanged(change)),
-    ]
+    )
     this.#queue.start()
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe?.()
+    this.#subscriptions.end()
     await this.#queue.stop()
-  }
-
-  ready(): true {
-    return true
   }
 
   /** Call it when this replica starts to lead. */

@@ -1,5 +1,6 @@
 import { type IPAddressPoolResource, type IPAddressPoolStatus, ipAddressPools } from '../../../api/index.ts'
 import type { PoolUsage } from '../../../core/allocator/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { type ObjectRef, objectKey } from '../../../core/object.ts'
 import {
   type Change,
@@ -37,7 +38,7 @@ export class PoolStatusController implements Task {
   readonly #due = new Set<string>()
   /** Pools to update when the counters are known. */
   readonly #postponed = new Set<string>()
-  #unsubscribe: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: PoolStatusControllerOptions) {
     this.#options = { debounceMs: 1000, ...options }
@@ -49,11 +50,14 @@ export class PoolStatusController implements Task {
   start(): void {
     const { pools, usage } = this.#options
     this.#queue.start()
-    this.#unsubscribe = [pools.subscribe(change => this.#onPool(change)), usage.onUsage(names => this.#onUsage(names))]
+    this.#subscriptions.add(
+      pools.subscribe(change => this.#onPool(change)),
+      usage.onUsage(names => this.#onUsage(names)),
+    )
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    this.#subscriptions.end()
     await this.#queue.stop()
   }
 

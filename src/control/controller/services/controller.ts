@@ -10,7 +10,7 @@ import {
   restoreAllocations,
 } from '../../../core/allocator/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import { isSameVersion, objectKey, refOf } from '../../../core/object.ts'
 import { formatReason } from '../../../core/reason.ts'
 import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/service.ts'
@@ -93,13 +93,14 @@ export class ServiceController implements Task, UsageSource {
     this.#queue.start()
     this.#restoring.start()
     const { services, clusterUse, configMaps } = this.#options
-    const ends = [
+    const subscriptions = new Subscriptions()
+    subscriptions.add(
       services.subscribe(change => this.#onChange(change)),
       clusterUse?.onChange(() => this.#updatePools()),
       configMaps?.subscribe(() => void (this.allocator.hasPools || this.#reconsider([]))),
-    ]
+    )
     this.#unsubscribe = () => {
-      for (const end of ends) end?.()
+      subscriptions.end()
     }
   }
 

@@ -1,6 +1,7 @@
 /** Keeps new connections away from the Pods of the nodes that this node's speaker finds dead. */
 import type { EndpointSliceResource } from '../../../api/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import {
   AVOID_DEAD_NODES_METRICS,
@@ -50,7 +51,7 @@ export class AvoidDeadNodes implements Task {
   #noticeMs: number
   #currentMs: number
   #diedMs = 0
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: AvoidDeadNodesOptions) {
     const { clock } = options
@@ -66,13 +67,13 @@ export class AvoidDeadNodes implements Task {
     const changed = () => {
       if (this.#dead.size > 0) this.#writer.writeSoon()
     }
-    this.#subscriptions = [services.subscribe(changed), slices.subscribe(changed)]
+    this.#subscriptions.add(services.subscribe(changed), slices.subscribe(changed))
     void Promise.all([services.whenSynced(), slices.whenSynced()]).then(() => this.#writer.writeSoon())
     socket.receive(datagram => this.#receive(datagram))
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     this.#writer.stop()
     await this.#options.socket.close()
     this.#expiry.set(undefined)

@@ -10,6 +10,5 @@ export function withoutRules(socket: DatagramSocket): Task {
         if (from === '127.0.0.1' && data.join() === headerOf('query').join()) socket.send(data, from, port)
       }),
     stop: () => socket.close(),
-    ready: () => true,
   }
 }

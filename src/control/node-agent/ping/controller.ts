@@ -4,6 +4,7 @@
  */
 import type { BGPAdvertisementResource, IPAddressPoolResource, NodeResource } from '../../../api/index.ts'
 import type { Address } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import type { Informer, NetworkInterface, PingKernel, Task } from '../../../ports/index.ts'
 import { changesAddresses } from '../../shared/cluster-use/index.ts'
@@ -31,7 +32,7 @@ export class Ping implements Task {
   #released: ReadonlySet<bigint> = new Set()
   #releaseMs = -Infinity
   #hasWritten = false
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: PingOptions) {
     const { services, nodes, allNodes, pools, advertisements, clock } = options
@@ -43,17 +44,17 @@ export class Ping implements Task {
   start(): void {
     const changed = () => this.#writer.writeSoon()
     const { services, nodes, allNodes, pools, advertisements } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       ...[services, nodes, pools, advertisements].map(source => source.subscribe(changed)),
       allNodes.subscribe(change => {
         if (changesAddresses(change)) changed()
       }),
-    ]
+    )
     void Promise.all(this.#sources.map(source => source.whenSynced())).then(changed)
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     this.#writer.stop()
   }
 

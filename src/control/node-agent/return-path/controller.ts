@@ -2,6 +2,7 @@
 import { type BGPPeerResource, peerAddressesOf } from '../../../api/index.ts'
 import { isKubeProxy } from '../../../core/data-plane.ts'
 import { type Address, parseAddress, splitZone } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import {
   findClashes,
   GATEWAYS_ANNOTATION,
@@ -46,7 +47,7 @@ export class ReturnPathController implements Task {
   #resyncAt = -Infinity
   #clashCheckAt = Infinity
   #readiness: true | string = 'the rules are not installed yet'
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: ReturnPathOptions) {
     this.#options = options
@@ -59,13 +60,13 @@ export class ReturnPathController implements Task {
     const resync = () => {
       this.#resyncAt = -Infinity
     }
-    this.#subscriptions = [this.#addresses.follow(services, lbClass), nodes.subscribe(resync), peers.subscribe(resync)]
+    this.#subscriptions.add(this.#addresses.follow(services, lbClass), nodes.subscribe(resync), peers.subscribe(resync))
     this.#clashCheckAt = clock.monotonic() + CLASH_CHECK_MS
     this.#poll()
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     this.#alarm.set(undefined)
   }
 

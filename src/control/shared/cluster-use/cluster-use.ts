@@ -1,7 +1,7 @@
 import type { NodeResource, ServiceResource } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type { Change, Clock, Informer, KubeApi, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
 import {
@@ -36,7 +36,7 @@ export class ClusterUse implements Task {
   #known: Promise<void> | undefined
   #ranges: readonly UsedRange[] = []
   #hosts: () => readonly UsedRange[] = () => []
-  #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: ClusterUseOptions) {
     this.#options = options
@@ -45,10 +45,10 @@ export class ClusterUse implements Task {
 
   start(): void {
     const { nodes, services, lbClass } = this.#options
-    this.#ends = [
+    this.#subscriptions.add(
       nodes.subscribe(change => this.#refreshSoonIf(changesAddresses(change))),
       services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change, lbClass))),
-    ]
+    )
   }
 
   /** The addresses that speakers report have changed. They are read at the next refresh. */
@@ -62,12 +62,8 @@ export class ClusterUse implements Task {
   }
 
   stop(): void {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     this.#change.set(undefined)
-  }
-
-  ready(): true {
-    return true
   }
 
   get ranges(): readonly UsedRange[] {

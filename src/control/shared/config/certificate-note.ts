@@ -37,10 +37,6 @@ export class CertificateNote implements Task {
     await this.#queue.stop()
   }
 
-  ready(): true {
-    return true
-  }
-
   publish(fingerprint: string): void {
     this.#fingerprint = fingerprint
     this.#queue.add(STATE)

@@ -2,6 +2,7 @@
 
 import type { ConfigSnapshot, ConfigurationStateResource, ParseOptions } from '../../../api/index.ts'
 import { type Config, formatProblem, type Problem, sameConfig } from '../../../core/config/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { objectKey } from '../../../core/object.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
 import type { Clock, Informer, KubeApi, Logger, Metrics, Random, Task } from '../../../ports/index.ts'
@@ -59,7 +60,7 @@ export class ConfigLoader implements Task {
   readonly #queue: WorkQueue
   readonly #state: StateReporter
   readonly #nodes: KnownNodes | undefined
-  readonly #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   /** The last configuration passed to `apply`. Undefined after a temporary failure. */
   #last: { config: Config; applied: boolean } | undefined
   #reporting = true
@@ -92,14 +93,14 @@ export class ConfigLoader implements Task {
   /** Waits until every cache is complete, because half a configuration would remove addresses. */
   start(): void {
     const { sources, states, node } = this.#options
-    if (this.#nodes !== undefined) this.#ends.push(this.#nodes.follow())
+    this.#subscriptions.add(this.#nodes?.follow())
     for (const [source, informer] of sourcesOf(sources)) {
       const end = informer.subscribe(change => {
         if (changeMatters(sources, source, change, node)) this.#enqueue(objectKey(change.object.metadata))
       })
-      this.#ends.push(end)
+      this.#subscriptions.add(end)
     }
-    this.#ends.push(
+    this.#subscriptions.add(
       states.subscribe(({ object }) => {
         if (objectKey(object.metadata) === objectKey(this.#state.object)) this.#queue.add(STATE)
       }),
@@ -110,7 +111,7 @@ export class ConfigLoader implements Task {
   }
 
   async stop(): Promise<void> {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     await this.#queue.stop()
   }
 

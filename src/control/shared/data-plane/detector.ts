@@ -53,10 +53,6 @@ export class DataPlaneDetector implements Task, DataPlaneSource {
     this.#alarm.set(undefined)
   }
 
-  ready(): true {
-    return true
-  }
-
   current(): DataPlane {
     const { hasInterface, netfilter } = this.#options
     const cni = findCni(hasInterface)

@@ -10,6 +10,7 @@ import {
   type ServiceL2StatusResource,
   type ServiceResource,
 } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { objectKey } from '../../../core/object.ts'
 import {
   type Clock,
@@ -91,7 +92,7 @@ export class EndpointRemover implements Task {
   readonly #outages = new Map<string, Outage>()
   /** The verdict that was logged last, by node. */
   readonly #logged = new Map<string, RemovalVerdict['code']>()
-  #unsubscribe: readonly (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: EndpointRemoverOptions) {
     const { clock, log, metrics } = options
@@ -110,22 +111,18 @@ export class EndpointRemover implements Task {
     const reviewInOutage = () => {
       if (this.#outages.size > 0) review()
     }
-    this.#unsubscribe = [
+    this.#subscriptions.add(
       states.subscribe(review),
       slices.subscribe(reviewInOutage),
       layer2Statuses.subscribe(reviewInOutage),
       bgpStatuses.subscribe(reviewInOutage),
-    ]
+    )
     this.#queue.start()
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    this.#subscriptions.end()
     await Promise.all([this.#queue.stop(), this.#sliceWriter?.stop()])
-  }
-
-  ready(): true {
-    return true
   }
 
   async #reconcile(): Promise<'done' | 'retry'> {

@@ -6,6 +6,7 @@ import {
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Informer, KubeApi, Task, Timer } from '../../../ports/index.ts'
 import { stateOf } from '../config/index.ts'
 import { WorkQueue } from '../queue.ts'
@@ -34,7 +35,7 @@ export class NodeReporter implements Task {
   #watch: NodeWatch | undefined
   /** The nodes that the report had at the last attempt to write it. */
   #previousNodes: readonly string[] = []
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: NodeReporterOptions) {
     const { clock, log } = options
@@ -45,7 +46,7 @@ export class NodeReporter implements Task {
   start(): void {
     const { ownState, controllerState } = this.#options
     this.#queue.start()
-    this.#subscriptions = [
+    this.#subscriptions.add(
       ownState.subscribe(() => this.#queue.add(this.name)),
       controllerState.subscribe(({ kind, object: { metadata } }) => {
         // The object is deleted with the controllers' Pods, which says nothing about the option.
@@ -54,17 +55,13 @@ export class NodeReporter implements Task {
         this.#setEnabled(annotations[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
         if (this.#watch !== undefined) this.#watch.delayMs = Number(annotations[ENDPOINT_REMOVAL_DELAY_ANNOTATION]) || 0
       }),
-    ]
+    )
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#watch?.stop()
     await this.#queue.stop()
-  }
-
-  ready(): true {
-    return true
   }
 
   #setEnabled(enabled: boolean): void {

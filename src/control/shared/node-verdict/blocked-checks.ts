@@ -72,10 +72,6 @@ export class BlockedChecks implements Task {
     this.#timer?.cancel()
   }
 
-  ready(): true {
-    return true
-  }
-
   current(): BlockedCheck[] {
     const { verdicts, optionsNeeding } = this.#options
     return this.#checks.flatMap(({ check, traffic, effect }) => {

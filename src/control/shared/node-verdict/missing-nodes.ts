@@ -1,5 +1,6 @@
 /** Watches the nodes whose speaker is missing, until it is back or Kubernetes has removed their endpoints. */
 import { type NodeResource, parseNode } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Clock, Informer, Members } from '../../../ports/index.ts'
 import type { VerdictSource } from './node-verdicts.ts'
 import { hasFailed, type NodeVerdict } from './verdict.ts'
@@ -23,7 +24,7 @@ export class MissingNodes {
   readonly #lingerMs: number
   /** By node. */
   readonly #watches = new Map<string, { readonly end: () => void; readyMs: number }>()
-  readonly #unsubscribe: readonly (() => void)[]
+  readonly #subscriptions = new Subscriptions()
 
   /** Starts at once. A watch goes on for `lingerMs` after the Node has ceased to be ready. */
   constructor(options: MissingNodesOptions, listener: FailureListener, lingerMs = 0) {
@@ -31,17 +32,17 @@ export class MissingNodes {
     this.#options = options
     this.#listener = listener
     this.#lingerMs = lingerMs
-    this.#unsubscribe = [
+    this.#subscriptions.add(
       membership.subscribe(({ node }) => {
         if (membership.members()?.has(node)) this.#forget(node)
         else this.#watch(node)
       }),
       nodes.subscribe(({ object }) => this.#followReadiness(object.metadata.name)),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    this.#subscriptions.end()
     for (const { end } of this.#watches.values()) end()
   }
 

@@ -45,10 +45,6 @@ export class AgentNotifier implements Task {
     await this.#socket?.close()
   }
 
-  ready(): true {
-    return true
-  }
-
   #update(node: string, failure: NodeVerdict | undefined): void {
     if (this.#failed.get(node) === failure?.code) return
     if (failure === undefined) this.#failed.delete(node)

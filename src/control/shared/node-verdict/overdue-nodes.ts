@@ -2,6 +2,8 @@
  * A node needs seconds to show that it hangs. With `--failure-detection-time` the probes begin at the first silence of
  * its speaker, so that the two times do not add up. Those who watch the node afterwards share these probes.
  */
+
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Clock, FailureDetector, Members, Timer } from '../../../ports/index.ts'
 import type { VerdictSource } from './node-verdicts.ts'
 
@@ -32,15 +34,16 @@ export function watchOverdueNodes(
     watches.delete(node)
   }
 
-  const subscriptions = [
+  const subscriptions = new Subscriptions()
+  subscriptions.add(
     membership.onOverdue?.(begin),
     membership.subscribe(({ kind, node }) => {
       const watch = watches.get(node)
       if (watch !== undefined && kind === 'NodeLeave') watch.timer ??= clock.after(LINGER_MS, () => forget(node))
     }),
-  ]
+  )
   return () => {
-    for (const unsubscribe of subscriptions) unsubscribe?.()
+    subscriptions.end()
     for (const node of watches.keys()) forget(node)
   }
 }

@@ -1,6 +1,7 @@
 /** The verdicts of a speaker, which knows the other nodes from the membership and from their Node objects. */
 import type { NodeResource } from '../../../api/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { FailureDetector, Informer, Members, Task, Timer } from '../../../ports/index.ts'
 import type { PeerCheck } from '../../../speaker-api/index.ts'
 import { NodeVerdicts, type VerdictListener } from './node-verdicts.ts'
@@ -29,7 +30,7 @@ export class SpeakerNodes implements Task {
   readonly #queue = new Set<string>()
   /** Set until the probe that it starts has ended. */
   #next: Timer | undefined
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: SpeakerNodesOptions) {
     const { membership, nodes } = options
@@ -46,7 +47,7 @@ export class SpeakerNodes implements Task {
 
   start(): void {
     const { membership, nodes, clock } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       watchOverdueNodes(membership, this.#verdicts, clock),
       membership.subscribe(({ kind, node }) => {
         if (kind === 'NodeJoin') this.#enqueue(node)
@@ -55,16 +56,12 @@ export class SpeakerNodes implements Task {
         if (kind === 'deleted') this.#forget(metadata.name)
         else this.#enqueue(metadata.name)
       }),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     for (const timer of [this.#next, ...this.#learned.values()]) timer?.cancel()
-  }
-
-  ready(): true {
-    return true
   }
 
   watch(node: string, listener: VerdictListener): () => void {
@@ -106,7 +103,7 @@ export class SpeakerNodes implements Task {
 
   async #learn(node: string): Promise<void> {
     const open = await this.#verdicts.learn(node)
-    if (this.#subscriptions.length === 0) return
+    if (!this.#subscriptions.isActive) return
     if (open !== undefined) this.#repeatLater(node, open.length > 0)
     this.#queue.delete(node)
     this.#next = undefined

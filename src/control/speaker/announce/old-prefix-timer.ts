@@ -26,10 +26,6 @@ export class OldPrefixTimer implements Task {
     this.#alarm.set(undefined)
   }
 
-  ready(): true {
-    return true
-  }
-
   setConfig(config: Config): SyncResult {
     const nowMs = this.#clock.now()
     this.#config = withoutEndedPrefixes(config, nowMs)

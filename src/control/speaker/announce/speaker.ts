@@ -8,6 +8,7 @@ import {
 } from '../../../core/announcement/index.ts'
 import { type Config, canonicalText } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { objectKey } from '../../../core/object.ts'
 import { type Service, withoutRecords } from '../../../core/service.ts'
 import { recordOf } from '../../../core/service-records.ts'
@@ -77,7 +78,7 @@ export class SpeakerController implements Task {
   readonly #errors: Counter
   readonly #loadedOnce: Promise<void>
   #resolveLoaded = () => {}
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #config: Config | undefined
   #synced = false
   /** The Services whose own changes wait for the next pass. */
@@ -112,14 +113,14 @@ export class SpeakerController implements Task {
 
   start(): void {
     const { services, endpointSlices, nodes, membership, leases, protocols } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       services.subscribe(change => this.#serviceChanged(change)),
       endpointSlices.subscribe(change => this.#endpointsChanged(change)),
       nodes.subscribe(change => this.#nodeChanged(change)),
       membership.subscribe(() => this.#clusterChanged()),
       this.#options.lifecycle.subscribe(['waitsForOthers', 'standing'], () => this.#clusterChanged()),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
-    ]
+    )
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
     void Promise.all([...lists, this.#whenForwardingKnown(), leases?.whenKnown()]).then(() => {
       this.#synced = true
@@ -139,7 +140,7 @@ export class SpeakerController implements Task {
 
   /** Withdraws every announcement. The membership must leave before, so that other nodes can take over first. */
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#recentChanges.stop()
     await this.#queue.stop()
     this.#lostNodes.stop()

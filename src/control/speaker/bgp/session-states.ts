@@ -96,10 +96,6 @@ export class SessionStateWriter implements Task {
     this.#timer?.cancel()
   }
 
-  ready(): true {
-    return true
-  }
-
   async #look(): Promise<void> {
     const pause = await this.#pass()
     if (this.#state !== 'running') return

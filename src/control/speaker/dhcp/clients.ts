@@ -9,6 +9,7 @@ import {
 import type { Pool } from '../../../core/config/index.ts'
 import type { DhcpLease, Surroundings } from '../../../core/dhcp/index.ts'
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type {
   Change,
   Informer,
@@ -58,7 +59,7 @@ export class DhcpClients {
   readonly #asked = new Set<bigint>()
   /** By lease: the resource version that is known to be outdated. The next write waits for the cache. */
   readonly #outdated = new Map<string, string | undefined>()
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: DhcpClientsOptions) {
     const { clock, log, membership, nodes } = options
@@ -84,16 +85,16 @@ export class DhcpClients {
   start(): void {
     const { leases, interfaces, membership } = this.#options
     this.#queue.start()
-    this.#subscriptions = [
+    this.#subscriptions.add(
       leases.subscribe(change => this.#leaseChanged(change)),
       interfaces.subscribe(() => this.#interfacesChanged()),
       membership.subscribe(() => this.#syncAll()),
-    ]
+    )
   }
 
   /** Releases nothing: the leases belong to the Services, and other speakers go on with them. */
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     for (const client of this.#clients.values()) client.stop()
     this.#clientOptions.pacer.stop()
     for (const segment of this.#segments.values()) segment.close()

@@ -40,10 +40,6 @@ export class AgentProblems implements Task {
     this.#alarm.set(undefined)
   }
 
-  ready(): true {
-    return true
-  }
-
   async #read(): Promise<void> {
     const { get, port, clock } = this.#options
     const result = await get({ address: parseAddress('127.0.0.1')!, port }, AGENT_PROBLEMS_PATH)

@@ -2,6 +2,7 @@
 import type { NodeResource, ServiceResource } from '../../../api/kubernetes/index.ts'
 import { type NodeReport, nodesNotForwarding, passesCheck, peerTag } from '../../../core/announcement/index.ts'
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Clock, HealthPublisher, Informer, NodeReports, StreamTarget, Task, Timer } from '../../../ports/index.ts'
@@ -60,7 +61,7 @@ export class ForwardingCheck implements Task {
   /** Undefined while a check runs. */
   #timer: Timer | undefined
   #isStopped = false
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: ForwardingCheckOptions) {
     this.#options = options
@@ -82,24 +83,20 @@ export class ForwardingCheck implements Task {
       this.#pollSessions()
       if (target !== undefined) this.#membershipChanged(target)
     }
-    this.#subscriptions = [
+    this.#subscriptions.add(
       membership.subscribe(changed),
       lifecycle.subscribe(['isolation'], changed),
       sessions.reliance.subscribe(() => this.#publish()),
-    ]
+    )
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
 
   stop(): void {
     this.#isStopped = true
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#subscriptions.end()
     this.#timer?.cancel()
     this.#sessionPoll.set(undefined)
     this.#serviceChecks.stop()
-  }
-
-  ready(): true {
-    return true
   }
 
   /** Resolves when the result of the first check is published. Call it after `start`. */

@@ -44,10 +44,6 @@ export class FormerConfiguration implements Task {
     this.#timer?.cancel()
   }
 
-  ready(): true {
-    return true
-  }
-
   /** Whether frr-k8s had this node until now, and has no BFD session left. Its bfdd holds the ports all the same. */
   get leftBfdUnused(): boolean {
     return this.#leftBfdUnused

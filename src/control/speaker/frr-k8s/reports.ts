@@ -4,6 +4,7 @@ import type { BGPSessionStateResource, FRRNodeStateResource } from '../../../api
 import type { Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import { labelValue } from '../../../core/labels.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { Informer } from '../../../ports/index.ts'
 import type { ConfigRefusal } from '../../../speaker-api/index.ts'
 import { peerStatusName, peerText } from '../bgp/index.ts'
@@ -35,13 +36,12 @@ export class FrrK8sReports {
   /** Calls the listener whenever any of the answers may have changed. */
   subscribe(listener: () => void): () => void {
     const { node, sessions, nodeStates } = this.#sources
-    const ends = [
+    const subscriptions = new Subscriptions()
+    subscriptions.add(
       sessions.subscribe(({ object }) => void (isOf(object, node) && listener())),
       nodeStates.subscribe(({ object }) => void (object.metadata.name === node && listener())),
-    ]
-    return () => {
-      for (const end of ends) end()
-    }
+    )
+    return () => subscriptions.end()
   }
 
   /** Whether the sessions can be read at all. */

@@ -5,7 +5,7 @@
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
 import { acceptsPrepend, familiesOf, type Peer, routerOf, zoneOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
 import { worded } from '../../../core/reason.ts'
 import {
@@ -87,7 +87,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
   /** Whether the write was refused, which retries alone do not cure. */
   #isRefused = false
   #problem: ConfigRefusal | undefined
-  #ends: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: FrrK8sOptions) {
     this.#options = options
@@ -118,7 +118,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
 
   start(): void {
     const { nodes, node, reports } = this.#options
-    this.#ends = [
+    this.#subscriptions.add(
       nodes.subscribe(({ kind, object: { metadata } }) => {
         if (metadata.name !== node || kind === 'deleted') return
         const hostname = metadata.labels?.['kubernetes.io/hostname'] ?? node
@@ -127,18 +127,14 @@ export class FrrK8sSessions implements BgpBackend, Task {
         this.#writer.changed(true)
       }),
       reports.subscribe(() => this.#look()),
-    ]
+    )
     this.#writer.start()
   }
 
   /** The configuration and its routes stay, and the next speaker process takes them over. */
   async stop(): Promise<void> {
-    for (const end of this.#ends.splice(0)) end()
+    this.#subscriptions.end()
     await this.#writer.stop()
-  }
-
-  ready(): true {
-    return true
   }
 
   setPeers(config: Peers): void {

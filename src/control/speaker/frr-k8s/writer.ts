@@ -90,10 +90,6 @@ export class ConfigurationWriter implements Task {
     this.#rewrite.set(undefined)
   }
 
-  ready(): true {
-    return true
-  }
-
   /** To be called when the desired object has changed. `urgent` writes without gathering further changes. */
   changed(urgent: boolean): void {
     const waitMs = urgent ? 0 : this.#writtenAt + GATHER_MS - this.#options.clock.monotonic()

@@ -79,7 +79,6 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
     start: () => {},
     // The next speaker of this node can start only after this one, so it does not wait for new owners in vain.
     stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
-    ready: () => true,
   }
   return { layer2, tasks: [clients, conflicts, yielding], release }
 }

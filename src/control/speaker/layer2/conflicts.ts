@@ -1,5 +1,6 @@
 import { type ServiceResource, services as serviceType } from '../../../api/kubernetes/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import {
   type AddressClaim,
   type AddressClaims,
@@ -78,7 +79,7 @@ export class ConflictWatch implements Task {
   readonly #holders = new Map<string, Map<string, number>>()
   readonly #addresses = new Map<string, readonly string[]>()
   readonly #conflicts = new Map<string, Conflict>()
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: ConflictWatchOptions) {
     this.#options = options
@@ -88,21 +89,17 @@ export class ConflictWatch implements Task {
 
   start(): void {
     const { layer2, claims, lifecycle } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       layer2.onChange(service => this.#follow(service)),
       claims.onClaim(claim => this.#receive(claim)),
       lifecycle.onAnnounceAgain(() => this.#restartConflictsWithSpeakers()),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     for (const { timer } of this.#conflicts.values()) timer.cancel()
     this.#conflicts.clear()
-  }
-
-  ready(): true {
-    return true
   }
 
   announces(ip: string): boolean {

@@ -14,7 +14,7 @@ import {
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type { AnnouncedAddress, Layer2Responder, LinkPublisher } from '../../../ports/index.ts'
 import type { ClientsView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '../announce/index.ts'
@@ -204,7 +204,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
     const { clients, elections, yielding, unanswered, lifecycle } = this.#options
-    const subscriptions = [
+    const subscriptions = new Subscriptions()
+    subscriptions.add(
       clients.passRequests.add(listener),
       yielding.subscribe(listener),
       unanswered.subscribe(listener),
@@ -215,7 +216,7 @@ export class Layer2Protocol implements AnnounceProtocol {
       lifecycle.subscribe(['isCutOff'], () => {
         for (const service of this.#announced.keys()) this.#listeners.notify(service)
       }),
-    ]
+    )
     const unfollow = this.#options.interfaces.subscribe(() => {
       const now = JSON.stringify(this.#local())
       if (now === known) return
@@ -227,7 +228,7 @@ export class Layer2Protocol implements AnnounceProtocol {
     })
     return () => {
       unfollow()
-      for (const unsubscribe of subscriptions) unsubscribe()
+      subscriptions.end()
       elections.watchOwnersOf([])
     }
   }

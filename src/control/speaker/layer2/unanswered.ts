@@ -6,6 +6,7 @@
 import type { ServiceResource } from '../../../api/kubernetes/index.ts'
 import type { Admitted, Layer2Decision } from '../../../core/announcement/index.ts'
 import { type Address, formatAddress, isInSubnet } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { objectKey } from '../../../core/object.ts'
 import {
   type AddressScans,
@@ -79,17 +80,16 @@ export class UnansweredAddresses {
   subscribe(listener: () => void): () => void {
     const { lifecycle, membership, services } = this.#options
     this.#listener = listener
-    const subscriptions = [
+    const subscriptions = new Subscriptions()
+    subscriptions.add(
       membership.subscribe(() => void this.#checkAfterChanges()),
       lifecycle.subscribe(['name'], () => void Promise.all([this.#checkAfterChanges(), this.#sample()])),
       lifecycle.subscribe(['mayTakeUnanswered'], () => this.#giveBack()),
       services.subscribe(({ kind, object }) => {
         if (kind === 'deleted') this.#candidacies.delete(objectKey(object.metadata))
       }),
-    ]
-    return () => {
-      for (const unsubscribe of subscriptions) unsubscribe()
-    }
+    )
+    return () => subscriptions.end()
   }
 
   /** A change among the speakers may have made this node the owner in the eyes of the others. */

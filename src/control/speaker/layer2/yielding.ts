@@ -1,5 +1,5 @@
 import { type Address, formatAddress, isInSubnet, type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type {
   AddressClaim,
@@ -61,7 +61,7 @@ export class Yielding implements Task {
   readonly #options: YieldingOptions
   readonly #contested = new Map<string, Contested>()
   readonly #listeners = new Listeners()
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   #timer: Timer | undefined
   #isQuerying = false
   /** The node that was last found not to answer, and for how many addresses in a row. */
@@ -75,22 +75,18 @@ export class Yielding implements Task {
 
   start(): void {
     const { claims, membership, lifecycle } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       claims.onClaim(claim => this.#remember(claim)),
       membership.subscribe(({ kind, node }) => {
         if (kind === 'NodeLeave') this.#resume(({ owner }) => owner === node)
       }),
       lifecycle.subscribe(['staleness'], () => this.#endYielding()),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#timer?.cancel()
-  }
-
-  ready(): true {
-    return true
   }
 
   /** Why this node does not answer for the address; undefined if it may. */

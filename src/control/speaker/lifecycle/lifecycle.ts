@@ -1,6 +1,6 @@
 /** Gathers the facts for `step`, and performs its effects. */
 import { passesCheck } from '../../../core/announcement/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type {
   Clock,
   Connectivity,
@@ -48,7 +48,7 @@ export class Lifecycle implements Task {
   readonly #announceListeners = new Listeners()
   /** An effect can cause an input, which waits here for the end of the step. */
   readonly #inputs: Input[] = []
-  #subscriptions: ((() => void) | undefined)[] = []
+  readonly #subscriptions = new Subscriptions()
   #state = INITIAL
   #conduct = STARTING
   /** Whether any node has passed the check of kube-proxy. In a cluster without one, a failed check is no fault. */
@@ -66,7 +66,7 @@ export class Lifecycle implements Task {
   start(): void {
     const { membership, interfaces, watches } = this.#options
     const look = () => this.send('look')
-    this.#subscriptions = [
+    this.#subscriptions.add(
       membership.subscribe(look),
       membership.subscribe(({ kind, node }) => {
         if (kind === 'NodeLeave' && membership.livenessOf(node) === 'dead') watches.testConnection?.()
@@ -74,17 +74,13 @@ export class Lifecycle implements Task {
       interfaces.subscribe(look),
       watches.onBehind(look),
       membership.onReunion?.(who => this.send(`reannounce ${who}`)),
-    ]
+    )
     void membership.whenJoined().then(look)
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe?.()
+    this.#subscriptions.end()
     this.send('stop')
-  }
-
-  ready(): true {
-    return true
   }
 
   /** The listener is called when one of these parts of the conduct has changed. */

@@ -5,6 +5,7 @@
  */
 import { type PodResource, pods as podType } from '../../../api/kubernetes/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type { ObjectRef } from '../../../core/object.ts'
 import {
   type Clock,
@@ -42,7 +43,7 @@ export class BindAddressWatch implements Task {
   readonly #options: BindAddressOptions
   /** Gives the speakers time to find each other after the address is back. */
   readonly #recovery: Alarm
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
   /** The interface that last had the address. */
   #interface: string | undefined
   /** From the moment when the address or its carrier went. */
@@ -73,14 +74,14 @@ export class BindAddressWatch implements Task {
   start(): void {
     const { interfaces, pods } = this.#options
     this.#followInterfaces()
-    this.#subscriptions = [
+    this.#subscriptions.add(
       interfaces.subscribe(() => this.#followInterfaces()),
       pods.subscribe(() => this.#followPod()),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#recovery.set(undefined)
   }
 

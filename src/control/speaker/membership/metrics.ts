@@ -45,8 +45,4 @@ export class MemberlistMetrics implements Task {
   stop(): void {
     this.#timer?.cancel()
   }
-
-  ready(): true {
-    return true
-  }
 }

@@ -34,10 +34,6 @@ export class NeighborRefresh implements Task {
     this.#unsubscribe()
   }
 
-  ready(): true {
-    return true
-  }
-
   #followLinks(): void {
     const links = this.#options.links.current()
     for (const link of links) if (link.carrier && this.#withoutCarrier.has(link.index)) void this.#ask(link)

@@ -35,10 +35,6 @@ export class OwnSubnets implements Task {
     this.#unsubscribe()
   }
 
-  ready(): true {
-    return true
-  }
-
   #update(): void {
     const links = this.#options.interfaces.current()
     // A change that the others cannot hear would make this speaker give up addresses that none of them takes.

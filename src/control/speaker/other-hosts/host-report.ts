@@ -50,10 +50,6 @@ export class HostReport implements Task {
     this.#change.set(undefined)
   }
 
-  ready(): true {
-    return true
-  }
-
   #report(): void {
     const { readGateways, publish, clock, log } = this.#options
     this.#poll.set(clock.monotonic() + GATEWAY_POLL_MS)

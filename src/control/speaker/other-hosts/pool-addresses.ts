@@ -32,10 +32,6 @@ export class PoolAddresses implements Task {
     this.#unsubscribe()
   }
 
-  ready(): true {
-    return true
-  }
-
   setPools(pools: readonly Pool[]): void {
     this.#pools = pools
     this.#publish()

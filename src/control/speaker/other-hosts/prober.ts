@@ -1,5 +1,6 @@
 import type { ServiceResource } from '../../../api/index.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import type {
   AddressClaim,
   AddressClaims,
@@ -45,7 +46,7 @@ export class Prober implements Task {
   readonly #due = new Map<string, number>()
   readonly #rechecks = new Map<string, Timer>()
   #running = 0
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: ProberOptions) {
     this.#options = options
@@ -58,7 +59,7 @@ export class Prober implements Task {
     void services.whenSynced().then(() => {
       isListed = true
     })
-    this.#subscriptions = [
+    this.#subscriptions.add(
       services.subscribe(change => {
         if (isListed) this.#new.apply(change)
       }),
@@ -68,16 +69,12 @@ export class Prober implements Task {
       responder.onClaim(claim => {
         if (this.#isConflict(claim)) this.#recheck(claim.ip, 0)
       }),
-    ]
+    )
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     for (const ip of this.#holders.keys()) this.#forget(ip)
-  }
-
-  ready(): true {
-    return true
   }
 
   #follow(service: string): void {

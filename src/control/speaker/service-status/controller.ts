@@ -1,5 +1,6 @@
 import { INTERIM_OWNER_LABEL, NOT_SENT_ANNOTATION } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
+import { Subscriptions } from '../../../core/listeners.ts'
 import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/object.ts'
 import {
   type Change,
@@ -77,7 +78,7 @@ export class ServiceStatusController<State extends object> implements Task {
   readonly #uncertain = new Set<string>()
   readonly #announced = new Set<string>()
   readonly #previousOwners: PreviousOwners
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(kind: StatusKind<State>, options: ServiceStatusOptions) {
     this.name = kind.noun
@@ -104,10 +105,10 @@ export class ServiceStatusController<State extends object> implements Task {
 
   start(): void {
     const { statuses, loaded } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       this.#kind.onChange(service => this.#follow(service)),
       statuses.subscribe(change => this.#observe(change)),
-    ]
+    )
     void Promise.all([loaded, statuses.whenSynced()]).then(() => {
       this.#previousOwners.queue.start()
       this.#queue.start()
@@ -115,12 +116,8 @@ export class ServiceStatusController<State extends object> implements Task {
   }
 
   async stop(): Promise<void> {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     await Promise.all([this.#queue.stop(), this.#previousOwners.queue.stop()])
-  }
-
-  ready(): true {
-    return true
   }
 
   async whenIdle(): Promise<void> {

@@ -1,7 +1,7 @@
 /** Keeps the value of each Service, sends events through `step`, and asks the responder for gratuitous packets. */
 import type { ServiceResource } from '../../../../api/index.ts'
 import type { Address } from '../../../../core/ip/index.ts'
-import { Listeners } from '../../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../../core/listeners.ts'
 import { objectKey } from '../../../../core/object.ts'
 import type {
   AddressClaims,
@@ -51,7 +51,7 @@ export class ClientTracker implements Task {
   readonly #timed = new Set<string>()
   /** By node: when its first gratuitous packet arrived after a hang. Such a packet proves that clients have moved. */
   readonly #claimedMs = new Map<string, number>()
-  #subscriptions: (() => void)[] = []
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: TrackerOptions) {
     this.#options = options
@@ -62,7 +62,7 @@ export class ClientTracker implements Task {
 
   start(): void {
     const { responder, membership, lifecycle, services, announcedServices, successorLimitMs } = this.#options
-    this.#subscriptions = [
+    this.#subscriptions.add(
       responder.onClaim(({ mac }) => this.#noteClaim(membership.speakerOf?.(mac))),
       responder.onPreviousOwnerLost(node => {
         const end = { node, code: 'unreachable', message: 'the node answers on no link' }
@@ -73,17 +73,13 @@ export class ClientTracker implements Task {
       services.subscribe(({ kind, object }) => {
         if (kind === 'deleted') this.#set(objectKey(object.metadata), HERE)
       }),
-    ]
+    )
     if (successorLimitMs > 0) this.#ticker.restart()
   }
 
   stop(): void {
-    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#subscriptions.end()
     this.#ticker.stop()
-  }
-
-  ready(): true {
-    return true
   }
 
   of(service: string): Clients {
@@ -152,8 +148,7 @@ export class ClientTracker implements Task {
       this.#timed.delete(service)
       return
     }
-    const isRunning = this.#subscriptions.length > 0
-    if (isRunning && this.#timed.size === 0) this.#ticker.restart()
+    if (this.#subscriptions.isActive && this.#timed.size === 0) this.#ticker.restart()
     this.#timed.add(service)
   }
 
