@@ -7,7 +7,7 @@ import type { Speaker } from '../extra-speakers/index.ts'
 const IMAGES = 20
 const CONDITIONS = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready']
 const RESOURCES = { cpu: '32', memory: '131072000Ki', pods: '110', 'ephemeral-storage': '959786032Ki' }
-export const POOL = 'lan'
+const POOL = 'lan'
 export const ASN = { nodes: 64500, router: 64501 }
 
 export const balancerName = (n: number): string => `balancer-${n}`

@@ -130,7 +130,7 @@ export class BgpSetup {
 }
 
 /** Router discovery whose results the test sets. */
-export class FakeRouters implements Routers {
+class FakeRouters implements Routers {
   readonly #listeners = new Map<string, (known: KnownRouters) => void>()
 
   get watched(): string[] {

@@ -32,7 +32,7 @@ export function startController(t: TestContext, options: StartOptions): Promise<
   return startDaemon(t, 'controller', options)
 }
 
-export async function startDaemon(
+async function startDaemon(
   t: TestContext,
   daemon: 'controller' | 'operator',
   { kubeconfig, pod = `${daemon}-0`, flags = [] }: StartOptions,

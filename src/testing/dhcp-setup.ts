@@ -29,7 +29,7 @@ export function dhcpPool(change: Partial<Pool> = {}, entries = ['192.0.2.10-192.
 }
 
 /** Hands out its range from the top, so that its choice differs from the allocator's. Leases never end. */
-export class FakeDhcpServer {
+class FakeDhcpServer {
   /** By client identifier. */
   readonly leases = new Map<string, string>()
   range = range('192.0.2.10-192.0.2.99')

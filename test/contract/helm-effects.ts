@@ -8,7 +8,7 @@ export type Effect = readonly [value: unknown, line: string, given?: Values]
 export type Effects = Readonly<Record<string, Effect>>
 
 export const RESOURCES = { limits: { memory: '77Mi' } }
-export const TOLERATIONS = [{ key: 'dedicated', operator: 'Exists' }]
+const TOLERATIONS = [{ key: 'dedicated', operator: 'Exists' }]
 const RELABELINGS = [{ action: 'keep', regex: 'some' }]
 
 export const under = (prefix: string, effects: Effects): Effects =>
@@ -18,7 +18,7 @@ export const under = (prefix: string, effects: Effects): Effects =>
 export const numbers = (line: string, names: readonly string[], given?: Values): Effects =>
   Object.fromEntries(names.map(name => [name, [77, `${line}.${name}: 77`, given]]))
 
-export const TIMING = ['failureThreshold', 'initialDelaySeconds', 'periodSeconds', 'successThreshold', 'timeoutSeconds']
+const TIMING = ['failureThreshold', 'initialDelaySeconds', 'periodSeconds', 'successThreshold', 'timeoutSeconds']
 
 /** The values of a ServiceMonitor or PodMonitor. */
 export const monitor = (object: string, given: Values): Effects => ({

@@ -10,7 +10,7 @@ import { isInstalled, waitFor } from '../../src/lab/index.ts'
 
 const NODE = fileURLToPath(new URL('./memberlist-node.ts', import.meta.url))
 const TOOLS = ['ip', 'nft', 'serf', 'prometheus-alertmanager']
-export const PORT = 7946
+const PORT = 7946
 export const KEY = 'AAECAwQFBgcICQoLDA0ODw=='
 /** Versions of serf's own protocol on top of memberlist, which it wants to see in its peers. */
 const SERF = [2, 5, 4]

@@ -40,7 +40,7 @@ export async function removeImportPods(cluster: Cluster): Promise<void> {
   })
 }
 
-export async function importWith(ctr: Ctr, architecture: string, tag: string, installedTag: string): Promise<void> {
+async function importWith(ctr: Ctr, architecture: string, tag: string, installedTag: string): Promise<void> {
   const listing = await ctr(['images', 'list', '--quiet', `labels."${PINNED}"==pinned`])
   const pinned = listing.split('\n').filter(reference => reference.startsWith(`${NO_REGISTRY}/`))
   const wanted = IMAGES.map(name => referenceOf(name, tag))

@@ -16,7 +16,7 @@ import { webhookTasks } from './webhooks.ts'
 
 const WEBHOOK_MODES = ['enabled', 'disabled', 'onlywebhook']
 
-export const controller: Daemon<typeof controllerFlags> = {
+const controller: Daemon<typeof controllerFlags> = {
   name: 'controller',
   flags: controllerFlags,
   check(flags) {

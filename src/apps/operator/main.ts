@@ -6,7 +6,7 @@ import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '
 import { type OperatorFlags, operatorFlags } from './flags.ts'
 import { flavours } from './flavours.ts'
 
-export const operator: Daemon<typeof operatorFlags> = {
+const operator: Daemon<typeof operatorFlags> = {
   name: 'operator',
   flags: operatorFlags,
   check(flags) {

@@ -13,7 +13,7 @@ import { linuxHost } from './linux.ts'
 import { checkMembership } from './membership.ts'
 import { stateRoute } from './state.ts'
 
-export const speaker: Daemon<typeof speakerFlags> = {
+const speaker: Daemon<typeof speakerFlags> = {
   name: 'speaker',
   flags: speakerFlags,
   probeHost: '127.0.0.1',

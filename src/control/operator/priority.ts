@@ -10,7 +10,7 @@ import { withPods } from './desired.ts'
 import { withSettings } from './pods.ts'
 import { ifPermitted } from './requests.ts'
 
-export const SPEAKER_PRIORITY = { className: 'metallb-system-speaker', cpu: '100m' } as const
+const SPEAKER_PRIORITY = { className: 'metallb-system-speaker', cpu: '100m' } as const
 
 /** Their objects can make the API server refuse a Pod for its class or its request. */
 export const POD_POLICIES: readonly ResourceType[] = [

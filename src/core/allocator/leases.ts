@@ -18,7 +18,7 @@ export interface LeaseWish {
   readonly requested: Address | undefined
 }
 
-export function isLeased({ dhcp }: Pool, family: Family): boolean {
+function isLeased({ dhcp }: Pool, family: Family): boolean {
   return dhcp !== undefined && family === 'ipv4'
 }
 

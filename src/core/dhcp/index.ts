@@ -1,5 +1,5 @@
-export { type LeaseChange, type LeaseFacts, leaseChanges } from './changes.ts'
-export { identityOf, leaseName } from './identity.ts'
+export { type LeaseChange, leaseChanges } from './changes.ts'
+
 export * from './lease.ts'
 export { offerObjection, type Surroundings, suggestedAddress } from './offers.ts'
 export { standbyDelayMs, takeoverDelayMs } from './turns.ts'

@@ -6,7 +6,6 @@ export type {
   PoolRow,
   ProblemRow,
   RouterRow,
-  RouterSessions,
   ServiceRow,
   SessionRow,
   Span,
@@ -15,7 +14,6 @@ export { type Changes, changesBetween } from './changes.ts'
 export { Feed, type Send } from './feed.ts'
 export { GracePeriod } from './grace-period.ts'
 export {
-  type ClusterRow,
   type Model,
   modelOf,
   type Observed,
@@ -24,5 +22,5 @@ export {
 export { type ConsoleSources, openConsole } from './open.ts'
 export { type PathStep, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
-export { Quarantine, type QuarantinedRow } from './quarantine.ts'
-export { type Entry, type Happening, happeningsBetween } from './timeline.ts'
+export { Quarantine } from './quarantine.ts'
+export { type Entry, happeningsBetween } from './timeline.ts'

@@ -19,12 +19,12 @@ export {
   diagnoseService,
 } from './diagnose.ts'
 export type { Evidence } from './evidence.ts'
-export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
-export { type Candidate, PHASES, type Phase, type Status, worstOf } from './finding.ts'
-export type { Route, Stop } from './path/route.ts'
+export type { ConfigSubject, Gathered, NodeSubject } from './facts.ts'
+export { PHASES, type Phase, type Status, worstOf } from './finding.ts'
+
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'
 export { PROBLEMS, type ProblemCode } from './problems/table.ts'
-export type { Check, Verdict } from './verdict/rank.ts'
+export type { Check } from './verdict/rank.ts'
 export { headlineOf, type Line, render } from './verdict/render.ts'
-export { type Change, changesBetween, type Observation, observe, summaryOfChanges } from './watch.ts'
+export { changesBetween, observe, summaryOfChanges } from './watch.ts'

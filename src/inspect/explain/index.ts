@@ -1,5 +1,5 @@
 export { allocatorOf, complaintOf, controllerTrouble } from './allocation.ts'
-export { announcedFrom, isHidden } from './announcers.ts'
+export { announcedFrom } from './announcers.ts'
 export { clusterFamilies } from './assumed-families.ts'
 export { lintCluster, namespaceAssumptions, withAssumedFields } from './assumed-fields.ts'
 export { gatewayAssumptions } from './assumptions.ts'
@@ -11,7 +11,7 @@ export {
   explainService,
   type StaleProcess,
 } from './explain.ts'
-export { type Members, membersOf, whyDown } from './members.ts'
+export { membersOf, whyDown } from './members.ts'
 export { nodeAgentsOf } from './node-agents.ts'
 export { awaitedKeyIn, pullErrorOf } from './pod-start.ts'
 export { whyIdle } from './processes.ts'

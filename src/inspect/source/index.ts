@@ -16,7 +16,7 @@ export {
 } from './cluster.ts'
 export { type ClusterObjects, readLive } from './configuration.ts'
 export { allLeases, knownLeases, leasesOf } from './dhcp.ts'
-export { type Fact, factOf, ifReadable, tried } from './fact.ts'
+export { factOf, ifReadable, tried } from './fact.ts'
 export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'
 export { installationIn } from './installation.ts'
@@ -35,7 +35,6 @@ export {
   installedClass,
   isFlagOn,
   lbClassOf,
-  metricsPortOf,
   podsOf,
   settingOf,
   speakerNodes,
@@ -47,7 +46,6 @@ export {
   ESSENTIAL,
   listSnapshot,
   locate,
-  type Snapshot,
   snapshotOf,
   type Watches,
   watchSnapshot,

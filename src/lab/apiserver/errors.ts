@@ -33,7 +33,7 @@ export class ApiError extends Error {
 }
 
 /** The resource as messages name it: `services`, `ipaddresspools.metallb.io`. */
-export function qualified({ plural, group }: { plural: string; group: string }): string {
+function qualified({ plural, group }: { plural: string; group: string }): string {
   return group === '' ? plural : `${plural}.${group}`
 }
 

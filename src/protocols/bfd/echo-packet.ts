@@ -10,7 +10,7 @@ export interface EchoPacket {
   readonly sequence: number
 }
 
-export const ECHO_BYTES = 12
+const ECHO_BYTES = 12
 const MAGIC = 0x4d4c4245 // "MLBE"
 
 export function encodeEcho({ discriminator, sequence }: EchoPacket): Uint8Array {

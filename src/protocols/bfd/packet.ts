@@ -25,7 +25,7 @@ export interface ControlPacket {
   readonly requiredMinEchoRx: number
 }
 
-export const CONTROL_BYTES = 24
+const CONTROL_BYTES = 24
 const AUTHENTICATED_BYTES = 26
 const VERSION = 1
 /** The index is the number on the wire. */

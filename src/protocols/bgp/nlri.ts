@@ -34,7 +34,7 @@ function invalid(what: string): BgpError {
   return new BgpError('INVALID_NETWORK_FIELD', what)
 }
 
-export function byteCount(bits: number): number {
+function byteCount(bits: number): number {
   return (bits + 7) >>> 3
 }
 

@@ -1,5 +1,5 @@
 /** Encodes UTF-8 without TextEncoder, which this layer lacks. Unpaired surrogates become U+FFFD. */
-export function encodeUtf8(text: string): Uint8Array {
+function encodeUtf8(text: string): Uint8Array {
   const bytes: number[] = []
   for (const character of text) {
     const point = character.codePointAt(0)!

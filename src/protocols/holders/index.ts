@@ -3,8 +3,6 @@ export { HolderLink } from './link.ts'
 export {
   decodeMessage,
   ECHO_ADDRESS_OFFSET,
-  encodeClaims,
-  encodeEcho,
   headerOf,
   MAGIC,
   type MessageType,

@@ -68,7 +68,7 @@ function writeInt(to: Writer, value: number): void {
 }
 
 /** Reads one value. @throws PacketError */
-export function readValue(from: Reader, depth = 0): Packed {
+function readValue(from: Reader, depth = 0): Packed {
   try {
     return readAny(from, depth)
   } catch (error) {
@@ -232,7 +232,7 @@ export function utf8(value: string): Uint8Array {
   return Uint8Array.from(bytes)
 }
 
-export function decodeUtf8(bytes: Uint8Array): string {
+function decodeUtf8(bytes: Uint8Array): string {
   let escaped = ''
   for (const byte of bytes) escaped += `%${byte.toString(16).padStart(2, '0')}`
   try {

@@ -4,7 +4,7 @@ export { mayBe } from './in-place.ts'
 export * from './message.ts'
 export * from './packet.ts'
 export * from './prefix-discovery.ts'
-export type { PrefixInformation } from './prefix-option.ts'
+
 export * from './protocol.ts'
 export * from './responder.ts'
 export * from './router-discovery.ts'

@@ -1,4 +1,4 @@
-export { ResponderClient, type ResponderThread, type ThreadEvents } from './client.ts'
+export { ResponderClient, type ThreadEvents } from './client.ts'
 export * from './interface-table.ts'
 export * from './messages.ts'
 export { NodeResponder, type OpenSocket } from './node-responder.ts'

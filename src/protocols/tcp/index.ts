@@ -1,2 +1,2 @@
-export { datagramFrame, ECHO, echoFrame, echoRequest, type Flow, isTooBig } from './packet.ts'
+export { datagramFrame, ECHO, echoFrame, echoRequest, isTooBig } from './packet.ts'
 export { answerIn, resetFrame, type SynPacket, synFrame } from './syn.ts'

@@ -9,7 +9,7 @@ import { whyNotInstalled } from '../skip.ts'
 import { type Manifest, parseManifests } from './manifests.ts'
 
 export const CHART = 'deploy/helm/metallb'
-export const NAMESPACE = 'metallb-system'
+const NAMESPACE = 'metallb-system'
 
 /** The one that tools/setup.sh installs, or that of the machine. */
 const INSTALLED = join(KUBERNETES, 'helm')

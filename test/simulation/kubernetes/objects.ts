@@ -22,7 +22,7 @@ const FIRST_NODE_PORT = 30_000
 
 export const named = (name: string) => ({ name, namespace: NAMESPACE })
 const selecting = (nodes: readonly string[]) => nodes.map(node => ({ matchLabels: { [HOSTNAME]: node } }))
-export const readiness = (isReady: boolean) => [{ type: 'Ready', status: isReady ? 'True' : 'False' }]
+const readiness = (isReady: boolean) => [{ type: 'Ready', status: isReady ? 'True' : 'False' }]
 export const isReady = (object: PodResource | NodeResource | undefined): boolean =>
   object?.status?.conditions?.[0]?.status === 'True'
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { stringify } from 'yaml'
-import { parseExclusions } from '../index.ts'
+import { parse, stringify } from 'yaml'
+import { exclusionsOf } from '../index.ts'
 
+const parseExclusions = (text: string) => exclusionsOf(parse(text))
 const excluded = (entries: string[], name: string) =>
   parseExclusions(stringify({ announcedInterfacesToExclude: entries })).some(pattern => pattern.test(name))
 

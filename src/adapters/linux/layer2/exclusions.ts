@@ -1,5 +1,4 @@
 /** Interfaces on which nothing is announced, from `/etc/metallb/excludel2.yaml`. */
-import { parse } from 'yaml'
 
 /** An interface is excluded if any of these matches a part of its name. */
 export type Exclusions = readonly RegExp[]
@@ -12,12 +11,7 @@ const MAX_PATTERN_LENGTH = 1000
 /** Limits the time of a search, together with the 15 characters that a name can have. */
 const MAX_CHOICES = 10
 
-/** @throws Error that names the entry and the problem */
-export function parseExclusions(yamlText: string): Exclusions {
-  return exclusionsOf(parse(yamlText))
-}
-
-/** The same for a file that is parsed already. */
+/** Takes the parsed file. @throws Error that names the entry and the problem */
 export function exclusionsOf(document: unknown): Exclusions {
   if (document === null || document === undefined) return NO_EXCLUSIONS
   if (typeof document !== 'object' || Array.isArray(document)) throw new Error(`expected a mapping with ${FIELD}`)

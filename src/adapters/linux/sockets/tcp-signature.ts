@@ -9,10 +9,10 @@ import type { PeerSecrets } from '../../../ports/index.ts'
 import { SystemError } from '../ffi.ts'
 import { socketAddress } from './socket-options.ts'
 
-export const TCP_MD5SIG = 14
-export const TCP_AO_ADD_KEY = 38
-export const TCP_AO_DEL_KEY = 39
-export const TCP_AO_INFO = 40
+const TCP_MD5SIG = 14
+const TCP_AO_ADD_KEY = 38
+const TCP_AO_DEL_KEY = 39
+const TCP_AO_INFO = 40
 
 const SET_CURRENT = 1
 const SET_RNEXT = 2

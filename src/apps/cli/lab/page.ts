@@ -20,7 +20,7 @@ import { UsageError } from '../command.ts'
 import { openInstallation } from '../installation.ts'
 import { answerRequest } from './requests.ts'
 
-export function controlsOf(lab: Lab): LabControls {
+function controlsOf(lab: Lab): LabControls {
   return {
     nodes: lab.plan.nodes.map(({ name }) => name),
     request: (verb, args) => answerRequest(lab, { verb, args }),

@@ -11,7 +11,7 @@ import { probe } from './probe.ts'
 import { stateReport } from './state-report.ts'
 import { statuses } from './statuses.ts'
 
-export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
+export type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
 /** Tasks of the same stage start in this order. */
 export const FEATURES: readonly ((context: SpeakerContext & { readonly kube: KubeClient }) => SpeakerFeature)[] = [

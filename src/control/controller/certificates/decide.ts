@@ -4,7 +4,7 @@ import { formatTimestamp } from '../../../core/timestamp.ts'
 import type { CertificateFacts, CertificateProblem, Certificates, KeyPair } from '../../../ports/index.ts'
 
 /** A certificate is renewed this long before it expires. */
-export const RENEW_BEFORE_MS = 90 * 86_400_000
+const RENEW_BEFORE_MS = 90 * 86_400_000
 
 /** Empty texts for missing entries of the Secret. */
 export interface HeldKeys {

@@ -1,1 +1,1 @@
-export { PoolStatusController, type PoolStatusControllerOptions } from './controller.ts'
+export { PoolStatusController } from './controller.ts'

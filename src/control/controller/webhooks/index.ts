@@ -3,9 +3,9 @@ import { convertReview } from './conversion.ts'
 import { CONVERSION_PATH } from './endpoints.ts'
 import type { Handler } from './review.ts'
 
-export { CONVERSION_PATH, ENDPOINTS, type Endpoint } from './endpoints.ts'
+export { ENDPOINTS } from './endpoints.ts'
 export type { PoolUsers } from './pool-deletion.ts'
-export type { Handler, Reply } from './review.ts'
+export type { Handler } from './review.ts'
 export { poolSequence, sequenceFor } from './sequences.ts'
 export { refusalsOf } from './validate.ts'
 

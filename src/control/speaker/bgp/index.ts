@@ -7,7 +7,7 @@ export type { ListenAt } from './listener.ts'
 export { NativeSessions } from './native.ts'
 export { warnOfUnsentRoutes } from './not-sent.ts'
 export { causeIn } from './notified-cause.ts'
-export type { PeerContext } from './peer-context.ts'
+
 export * from './protocol.ts'
 export { BgpReporter } from './reporter.ts'
 export { Rib } from './rib.ts'

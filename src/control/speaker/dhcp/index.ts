@@ -1,1 +1,1 @@
-export { DhcpClients, type DhcpClientsOptions } from './clients.ts'
+export { DhcpClients } from './clients.ts'

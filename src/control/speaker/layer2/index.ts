@@ -1,2 +1,2 @@
-export { composeLayer2, type Layer2Side, type Layer2SideOptions } from './compose.ts'
+export { composeLayer2, type Layer2SideOptions } from './compose.ts'
 export type { Layer2Protocol } from './protocol.ts'

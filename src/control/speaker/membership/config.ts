@@ -2,7 +2,7 @@ import { parseDuration } from '../../../core/config/index.ts'
 import { LAN, type MemberlistConfig } from '../../../protocols/memberlist/index.ts'
 
 /** Reads memberlist's configuration file. It replaces the preset, so all 19 keys are required. */
-export class MemberlistFileError extends Error {
+class MemberlistFileError extends Error {
   override readonly name = 'MemberlistFileError'
   readonly problems: readonly string[]
 

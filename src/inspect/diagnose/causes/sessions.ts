@@ -189,7 +189,7 @@ export function isStuck({ cause }: Session): boolean {
   return cause === 'unacknowledged'
 }
 
-export function evidenceOf({ neighbor }: Session): string[] {
+function evidenceOf({ neighbor }: Session): string[] {
   if (neighbor === undefined) return []
   const { localAsn, remoteAs, config, establishedCount, lastClose } = neighbor
   const signed = config.signed === undefined ? 'no password' : `signed by ${config.signed}`

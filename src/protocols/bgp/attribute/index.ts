@@ -22,7 +22,7 @@ import { type LocalPref, localPref, type Med, med } from './preference.ts'
 import { type ClusterList, clusterList, type OriginatorId, originatorId } from './reflection.ts'
 
 export type { AsSegment } from './as-path.ts'
-export type { ExtendedCommunity, LinkBandwidth } from './extended-communities.ts'
+export type { ExtendedCommunity } from './extended-communities.ts'
 export type { FaultApproach } from './kind.ts'
 export type { MpReach, MpUnreach } from './multiprotocol.ts'
 

@@ -16,7 +16,7 @@ export interface Open {
   readonly capabilities: readonly Capability[]
 }
 
-export const VERSION = 4
+const VERSION = 4
 export const AS_TRANS = 23456
 
 const CAPABILITIES = 2

@@ -7,7 +7,7 @@ import { addLabel, labelHeaderLength, stripLabel } from './label.ts'
 import type { EnvelopeOptions } from './packet.ts'
 
 /** Most bytes of one message over TCP, before and after decompression. */
-export const MAX_STREAM_BYTES = 20 * 1024 * 1024
+const MAX_STREAM_BYTES = 20 * 1024 * 1024
 const FRAME_HEADER = 5
 
 /** Encodes a message for TCP. */

@@ -15,7 +15,7 @@ const DIR = resolve('build/cluster-images')
 const SLOW = { timeoutMs: 900_000 }
 const DAEMONS = ['controller', 'speaker']
 /** The registry of the guides. */
-export const REGISTRY = 'registry.example.com'
+const REGISTRY = 'registry.example.com'
 
 /** A container of this image answers HTTP with the name of its node and the address of the client. */
 const WEB_PAGE = `#!/bin/sh

@@ -1,4 +1,4 @@
 /** What tests in the lab and on the real cluster need to see whether open connections survive. */
 export { noneBreaks, openBehindRouter } from './checks.ts'
-export { type ConnectionCounts, OpenConnections } from './open-connections.ts'
+export { OpenConnections } from './open-connections.ts'
 export { clientBehindRouter, type Repetition, repeatResolution } from './router.ts'
