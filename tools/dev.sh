@@ -32,6 +32,8 @@ case $1 in
   static)
     biome check .
     npm run --silent typecheck
+    install_locked tools/knip
+    tools/knip/node_modules/.bin/knip --no-progress --treat-config-hints-as-errors
     node tools/generate-crds.ts --check
     npm run --silent docs -- --build
     ;;
