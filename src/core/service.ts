@@ -113,6 +113,8 @@ export interface Node {
   /** A taint says that the machine is off: SHUTDOWN_TAINTS. */
   readonly shutDown?: boolean
   readonly addresses: readonly Address[]
+  /** Those of type InternalIP. An ExternalIP may be on no interface of the node, as with NAT. */
+  readonly internalAddresses: readonly Address[]
 }
 
 /** The label that excludes a node from load balancing, whatever its value. */

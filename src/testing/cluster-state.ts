@@ -52,7 +52,14 @@ export function anAdvertisement(change: Partial<L2Advertisement> = {}): L2Advert
 }
 
 export function aNode(name: string, change: Partial<Node> = {}): Node {
-  const base = { labels: {}, networkUnavailable: false, ready: true, unschedulable: false, addresses: [] }
+  const base = {
+    labels: {},
+    networkUnavailable: false,
+    ready: true,
+    unschedulable: false,
+    addresses: [],
+    internalAddresses: [],
+  }
   return { name, ...base, ...change }
 }
 

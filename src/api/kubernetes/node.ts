@@ -36,6 +36,8 @@ const SHUTDOWN_TAINTS = ['node.cloudprovider.kubernetes.io/shutdown', 'node.kube
 
 export function parseNode({ metadata, spec = {}, status = {} }: NodeResource): Node {
   const conditionIsTrue = (type: string) => (status.conditions ?? []).some(c => c.type === type && c.status === 'True')
+  const addresses = status.addresses ?? []
+  const internal = addresses.filter(({ type }) => type === 'InternalIP')
   return {
     name: metadata.name,
     labels: metadata.labels ?? {},
@@ -43,6 +45,7 @@ export function parseNode({ metadata, spec = {}, status = {} }: NodeResource): N
     ready: conditionIsTrue('Ready'),
     unschedulable: spec.unschedulable ?? false,
     shutDown: (spec.taints ?? []).some(({ key }) => SHUTDOWN_TAINTS.includes(key)),
-    addresses: (status.addresses ?? []).map(({ address }) => parseAddress(address)).filter(a => a !== undefined),
+    addresses: addresses.flatMap(({ address }) => parseAddress(address) ?? []),
+    internalAddresses: internal.flatMap(({ address }) => parseAddress(address) ?? []),
   }
 }

@@ -39,7 +39,10 @@ interface Change extends Scenario {
 }
 
 function plan({ node, reported = {}, ...scenario }: Change = {}) {
-  const nodes = NODES.map(name => aNode(name, name === 'node-b' ? { addresses: [parseAddress(IP)!], ...node } : {}))
+  const addresses = [parseAddress(IP)!]
+  const nodes = NODES.map(name =>
+    aNode(name, name === 'node-b' ? { addresses, internalAddresses: addresses, ...node } : {}),
+  )
   const reporting = (scenario.members ?? NODES).filter(name => reported[name] !== null)
   const reports = new Map(reporting.map(name => [name, { ...HEALTHY, ...reported[name] }]))
   const endpoints = [anEndpoint('node-a'), anEndpoint('node-a', true, 'fd00::1')]
@@ -55,6 +58,7 @@ const floatingBeside = (other: Partial<NodeReport> | null): Change => ({
   reported: { 'node-b': FLOATING, 'node-c': other },
 })
 const LOCAL_FLOATING = { ...LOCAL, ...floatingBeside({}) }
+const EXTERNAL = { node: { internalAddresses: [] } }
 const WITHOUT_SPEAKER = { members: ['node-a', 'node-c'] }
 
 const CASES: [name: string, change: Change, candidates: string][] = [
@@ -70,6 +74,10 @@ const CASES: [name: string, change: Change, candidates: string][] = [
   ['it has lost its link to the subnet', { reported: { 'node-c': { subnets: ['192.168.1.0/24'] } } }, ''],
   ['policy Local has no Pod there', LOCAL, ''],
   ['policy Local has no Pod on the node with a floating address', LOCAL_FLOATING, 'a'],
+  ['an ExternalIP is on no interface', EXTERNAL, 'b'],
+  ['its node has no Pod', { ...LOCAL, ...EXTERNAL }, 'a'],
+  ['its node has no speaker', { ...WITHOUT_SPEAKER, ...EXTERNAL }, 'ac'],
+  ['a node without a Pod has its ExternalIP', { ...LOCAL, ...EXTERNAL, reported: { 'node-b': FLOATING } }, ''],
   ['the node is ready and has no speaker', WITHOUT_SPEAKER, ''],
   ['the node is tainted as shut down', { ...WITHOUT_SPEAKER, node: { shutDown: true } }, 'ac'],
   ['only its kubelet has failed', { ...LOCAL, node: { ready: false } }, ''],
@@ -148,6 +156,7 @@ const ONLY_B = `addressOfNode ${IP}/32 addressOfNode`
 /** For each node: its prefixes, or why it has none. */
 const BY_BGP: [name: string, change: Change, outcomes: string][] = [
   ['only the node sends a route to its address', {}, ONLY_B],
+  ['all send one to an ExternalIP that is on no interface', EXTERNAL, `${IP}/32 ${IP}/32 ${IP}/32`],
   ['it keeps the route if its kube-proxy fails', { reported: { 'node-b': { forwarding: 'failed' } } }, ONLY_B],
   ['no node sends it if the Pod is elsewhere', LOCAL, 'ownNodeCannotAnnounce noLocalEndpoints noLocalEndpoints'],
   ['the other address keeps its route', DUAL_STACK, '2001:db8::1/128 noLocalEndpoints noLocalEndpoints'],

@@ -3,7 +3,7 @@
  * so any other owner would compete with it, and would also attract the traffic to the node's own ports.
  */
 import type { Config } from '../config/index.ts'
-import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
+import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
 import { poolHas } from '../link-prefix/index.ts'
 import { memoized } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
@@ -24,7 +24,7 @@ export class NodeAddresses {
   readonly limitation: string | undefined
   /** For each address of a pool that nodes have: these nodes, sorted. */
   readonly nodesByAddress = new Map<string, readonly string[]>()
-  /** For each address of a pool that the Node objects of living nodes list: the first of these nodes by name. */
+  /** For each address of a pool that living nodes list and really have: the first of these nodes by name. */
   readonly livingNodes = new Map<string, string>()
 
   constructor(state: ClusterState) {
@@ -35,14 +35,19 @@ export class NodeAddresses {
     const inStatus = [...state.nodes.values()].flatMap(node =>
       ofPools(node).map(address => ({ node: node.name, address })),
     )
-    for (const [ip, owners] of groupBy([...inStatus, ...reportedIn(state)], ({ address }) => formatAddress(address)))
+    const reported = reportedIn(state)
+    for (const [ip, owners] of groupBy([...inStatus, ...reported], ({ address }) => formatAddress(address)))
       this.nodesByAddress.set(ip, [...new Set(owners.map(({ node }) => node))].sort())
-    const ofLiving = inStatus.filter(({ node }) => lives(state.nodes.get(node)!, state))
+    // No kernel answers for an ExternalIP that is on no interface, so any node may have to announce it.
+    const has = (node: string, address: Address) =>
+      state.nodes.get(node)!.internalAddresses.some(one => sameAddress(one, address)) ||
+      reported.some(one => one.node === node && sameAddress(one.address, address))
+    const ofLiving = inStatus.filter(({ node, address }) => lives(state.nodes.get(node)!, state) && has(node, address))
     for (const [ip, owners] of groupBy(ofLiving, ({ address }) => formatAddress(address)))
       this.livingNodes.set(ip, owners.map(({ node }) => node).sort()[0]!)
   }
 
-  /** The living node whose Node object lists the address. Undefined if `node` has the address too. */
+  /** The living node that lists and has the address. Undefined if `node` has the address too. */
   otherNodeWith(address: Address, node: string): string | undefined {
     if (this.livingNodes.size === 0) return undefined
     const ip = formatAddress(address)

@@ -1,6 +1,7 @@
 /**
- * While a node lives, no other node announces an address that its Node object lists: that would also attract the
- * traffic to the node's own ports. This changes no election, so speakers of earlier releases agree on the winner.
+ * While a node lives, no other node announces its InternalIP, or an ExternalIP that is on one of its interfaces: that
+ * would also attract the traffic to the node's own ports. This changes no election, so speakers of earlier releases
+ * agree on the winner.
  */
 import { type Address, formatAddress } from '../ip/index.ts'
 import { type Reason, worded } from '../reason.ts'

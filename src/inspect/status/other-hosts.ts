@@ -1,7 +1,7 @@
 /** Addresses of Services that belong to hosts too, as speakers report in their ConfigurationStates. */
-import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL } from '../../api/index.ts'
+import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } from '../../api/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
-import { formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { formatAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
 import { groupBy } from '../../core/sets.ts'
 import { whyDown } from '../explain/index.ts'
@@ -80,11 +80,8 @@ function answeringKernels(cluster: Cluster) {
   const { nodes = [] } = cluster.snapshot
   const internal = nodes
     .filter(({ metadata }) => !reporting.has(metadata.name))
-    .flatMap(({ metadata, status }) =>
-      (status?.addresses ?? [])
-        .flatMap(({ type, address }) => (type === 'InternalIP' && parseAddress(address)) || [])
-        .map(address => ({ node: metadata.name, address })),
-    )
+    .map(parseNode)
+    .flatMap(({ name, internalAddresses }) => internalAddresses.map(address => ({ node: name, address })))
   const down = new Set(nodes.filter(whyDown).map(({ metadata }) => metadata.name))
   const running = [...reported, ...internal].filter(({ node }) => !down.has(node))
   return groupBy(running, ({ address }) => formatAddress(address))
