@@ -116,6 +116,8 @@ export interface PeerFacts {
   readonly isAnotherStable: boolean
   /** It reaches other speakers, and each of them says that it is `returning`. */
   readonly areAllReturning: boolean
+  /** More than half of the other speakers that it reaches have the API server. A change causes no event. */
+  readonly doMostHaveApi: boolean
   /** The interfaces of this node that advertisements name and that can carry packets. */
   readonly usableInterfaces: readonly string[]
 }

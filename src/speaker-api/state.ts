@@ -49,6 +49,8 @@ const speakerView = fields({
         drainCordoned: flag,
         portless: z.optional(z.literal(true)),
         runsKubeProxy: z.optional(z.literal(true)),
+        outdated: z.optional(flag),
+        withoutNdp: z.optional(texts),
         downPeers: z.optional(texts),
         ignoresLinkPrefix: z.optional(z.literal(true)),
         ignoresStatusRecords: z.optional(z.literal(true)),

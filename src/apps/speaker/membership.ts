@@ -154,7 +154,12 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     onProgress: () => heartbeats?.pulse?.(),
     refreshNeighbors: links => new NeighborRefresh({ links, overdue: () => membership.overdueAddresses() }),
     watchSubnets: (interfaces, excludes) =>
-      new OwnSubnets({ address, interfaces, excludes, publish: subnets => membership.publishSubnets(subnets) }),
+      new OwnSubnets({
+        address,
+        interfaces,
+        excludes,
+        publish: (subnets, withoutNdp) => membership.publishSubnets(subnets, withoutNdp),
+      }),
     watchAddress: interfaces =>
       new BindAddressWatch({
         address,

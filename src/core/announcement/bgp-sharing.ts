@@ -64,7 +64,8 @@ export class SharedRoutes {
   #choose(group: readonly Sharer[]): Choice {
     const preferences = preferencesIn(this.#state)
     const announceable = group.filter(({ candidates }) => candidates.size > 0)
-    return choose(candidatesOfAny(announceable), commonNodeRules(announceable, preferences.forwarding, preferences))
+    const rules = commonNodeRules(announceable, preferences.health(announceable), preferences)
+    return choose(candidatesOfAny(announceable), rules)
   }
 
   /** This node counts without a session, so that its routes are ready when one comes up. */

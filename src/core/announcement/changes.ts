@@ -13,8 +13,9 @@ import type { ClusterState } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
 import { ignoresStatusRecords, limitationOf } from './layer2-candidates.ts'
+import { ndpMatters } from './ndp-links.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
-import { type NodeReport, passesCheck } from './node-report.ts'
+import { type NodeReport, outdatedNodes, passesCheck } from './node-report.ts'
 import { subnetsIn } from './node-subnets.ts'
 
 export interface Changes {
@@ -70,6 +71,8 @@ const clusterWideText = memoized((state: ClusterState): string =>
     ignoresStatusRecords: ignoresStatusRecords(state),
     nodeAddresses: nodeAddressesText(state),
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
+    outdated: outdatedNodes(state.reports).map(node => [node, node === state.nodeWithoutApi]),
+    ndpMatters: ndpMatters(state),
     minorities: state.minorities,
     peers: peersText(state.config),
   }),

@@ -19,6 +19,8 @@ export interface ClusterState {
   readonly absentSpeakers?: ReadonlyMap<string, number>
   /** Former members whose speaker and kernel have been silent for longer than a pause. */
   readonly lostNodes?: ReadonlySet<string>
+  /** This speaker's node, while it lacks the API server. */
+  readonly nodeWithoutApi?: string | undefined
   /** This speaker started together with all others, so none has answered for it meanwhile. */
   readonly isColdStart?: boolean
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */

@@ -4,6 +4,7 @@ import type { Reason } from '../reason.ts'
 import { copyOf, recordOf } from '../service-records.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
+import { ndpRules } from './ndp-links.ts'
 import { type NodeAddresses, nodeAddressesIn } from './node-addresses.ts'
 import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
 import { type Choice, choose, noCandidateForwards, type Preferences, preferencesIn, type Rule } from './preferences.ts'
@@ -11,6 +12,7 @@ import { candidatesOfAny, commonNodeRules, needsCommonNode, servesRule } from '.
 
 /** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
 export class Layer2Candidates {
+  readonly #state: ClusterState
   readonly #preferences: Preferences
   readonly #subnets: NodeSubnets
   readonly #nodeAddresses: NodeAddresses
@@ -21,6 +23,7 @@ export class Layer2Candidates {
   readonly #allKnowLocalSharing: boolean
 
   constructor(state: ClusterState) {
+    this.#state = state
     this.#preferences = preferencesIn(state)
     this.#subnets = subnetsIn(state)
     this.#nodeAddresses = nodeAddressesIn(state)
@@ -43,7 +46,7 @@ export class Layer2Candidates {
 
   /** The most important one first. */
   rulesFor(group: readonly Eligibility[]): readonly Rule[] {
-    const { forwarding, drain, lastResort } = this.#preferences
+    const { drain, lastResort } = this.#preferences
     const isOldestFirst = this.#servesOldestFirst(group)
     if (this.#limitation !== undefined) return isOldestFirst ? group.map(servesRule).concat(lastResort) : lastResort
     const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
@@ -51,8 +54,9 @@ export class Layer2Candidates {
     // The node keeps its address even if it is drained or unhealthy: no other owner would stop its kernel's answers.
     const hasAddress =
       this.#nodeAddresses.limitation === undefined ? this.#nodeAddresses.rulesFor(addressesOf(group)) : []
+    const health = this.#preferences.health(group)
     const first = isOldestFirst
-      ? [...commonNodeRules(group, [...onNetwork, ...hasAddress, ...forwarding], this.#preferences), ...drain]
+      ? [...commonNodeRules(group, [...onNetwork, ...hasAddress, ...health], this.#preferences), ...drain]
       : [...onNetwork, ...hasAddress, ...this.#healthAndDrain(group)]
     return [...first, ...lastResort, ...preferred]
   }
@@ -93,13 +97,14 @@ export class Layer2Candidates {
 
   /** These come first: a node that is unhealthy or drained may still serve, one that clients cannot reach does not. */
   #onNetwork(group: readonly Eligibility[]): Rule[] {
-    return this.#subnets.rulesFor(group.flatMap(subnetBoundAddresses))
+    const inSubnet = this.#subnets.rulesFor(group.flatMap(subnetBoundAddresses))
+    return [...inSubnet, ...group.flatMap(one => ndpRules(one, this.#state))]
   }
 
   #healthAndDrain(group: readonly Eligibility[]): Rule[] {
     const preferences = this.#preferences
     return [
-      ...preferences.forwarding,
+      ...preferences.health(group),
       // A terminating endpoint still serves, while a new one may not get traffic yet.
       ...group.flatMap(one => preferences.newEndpoints(one)),
       ...group.flatMap(one => preferences.terminating(one)),

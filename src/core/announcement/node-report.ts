@@ -22,6 +22,10 @@ export interface NodeReport {
   readonly portless?: true
   /** It passes the check with kube-proxy itself, and not with a CNI on that port. Absent up to 0.4.0. */
   readonly runsKubeProxy?: true
+  /** The node has been without the API server for long, so it may forward to Pods that are gone. Absent up to 0.4.0. */
+  readonly outdated?: boolean
+  /** `UNNAMED_LINKS` and the `linkTag` of each published interface, if it has no link-local address. */
+  readonly withoutNdp?: readonly string[]
   /** The `peerTag` of each of its BGPPeers that has no session. Absent if there is none, and in 0.1.0. */
   readonly downPeers?: readonly string[]
   /** Its speaker has `--drain-cordoned`. */
@@ -84,4 +88,15 @@ export function passesCheck(report: Pick<NodeReport, 'forwarding'> | undefined):
 export function nodesNotForwarding(reports: ReadonlyMap<string, NodeReport>): Set<string> {
   if (![...reports.values()].some(passesCheck)) return new Set()
   return new Set([...reports].flatMap(([node, { forwarding }]) => (forwarding === 'failed' ? node : [])))
+}
+
+/** These elect without `outdated` and `withoutNdp`, so all other speakers must do the same. */
+export function hasSpeakersUpTo040(reports: ReadonlyMap<string, NodeReport>): boolean {
+  return [...reports.values()].some(({ outdated }) => outdated === undefined)
+}
+
+/** The nodes that are passed over because they have lost the API server, sorted. */
+export function outdatedNodes(reports: ReadonlyMap<string, NodeReport> = new Map()): string[] {
+  if (hasSpeakersUpTo040(reports)) return []
+  return [...reports].flatMap(([node, { outdated }]) => (outdated ? node : [])).sort()
 }

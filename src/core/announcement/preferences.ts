@@ -6,7 +6,7 @@ import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { drainOf } from './drain.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { nodesNotForwarding, passesCheck } from './node-report.ts'
+import { nodesNotForwarding, outdatedNodes, passesCheck } from './node-report.ts'
 
 /** Returns why the node should be passed over; undefined if it should not. */
 export type Rule = (node: string) => Reason | undefined
@@ -53,6 +53,8 @@ export class Preferences {
   readonly drain: readonly Rule[]
   /** Against nodes in hold-down or without a Node object. */
   readonly lastResort: readonly Rule[]
+  readonly #outdatedNodes: readonly (string | undefined)[]
+  readonly #health: readonly Rule[]
   readonly #state: ClusterState
 
   constructor(state: ClusterState) {
@@ -60,8 +62,23 @@ export class Preferences {
     const { members, nodes, reports = new Map() } = state
     const names = [...(members ?? nodes.keys())]
     this.forwarding = ruleOf([...nodesNotForwarding(reports)], notForwarding)
+    const outdated = outdatedNodes(reports)
+    this.#outdatedNodes = outdated
+    this.#health = [...this.forwarding, ...ruleOf(outdated, nodeOutdated)]
     this.drain = ruleOf(names, name => drainOf(name, state))
     this.lastResort = ruleOf(names, name => lastResortReason(name, state))
+  }
+
+  /**
+   * `forwarding`, and then against outdated nodes. Kubernetes takes their Pods out of the endpoints, so no other node
+   * announces a Service that has only such Pods. These still run, so the outdated node itself keeps that Service. In
+   * layer 2 it yields if another node answers after all.
+   */
+  health(group: readonly Admitted[]): readonly Rule[] {
+    const isOutdated = (node: string | undefined) => this.#outdatedNodes.includes(node)
+    const hasNoOtherPod = (one: Admitted) =>
+      servingEndpoints(one, this.#state).every(({ nodeName }) => isOutdated(nodeName))
+    return isOutdated(this.#state.nodeWithoutApi) && group.some(hasNoOtherPod) ? this.forwarding : this.#health
   }
 
   /** With policy Local: against nodes whose kube-proxy may not use their new endpoint yet. */
@@ -111,6 +128,14 @@ export function notForwarding(node: string): Reason {
   return {
     code: 'nodeNotForwarding',
     message: `kube-proxy on node ${node} fails its health check, so the node may not forward Service traffic`,
+    object: { kind: 'Node', name: node },
+  }
+}
+
+export function nodeOutdated(node: string): Reason {
+  return {
+    code: 'apiServerLost',
+    message: `node ${node} has been without the API server, so it may forward to Pods that are gone`,
     object: { kind: 'Node', name: node },
   }
 }

@@ -1,5 +1,5 @@
 /** Does a node that lost the drain label take traffic again? */
-import { type Admitted, drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
+import { type Admitted, drainReason, nodesNotForwarding, outdatedNodes } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { recordOf } from '../../core/service-records.ts'
 import { counted, shortList } from '../../core/words.ts'
@@ -67,6 +67,7 @@ function nodeTrouble(node: string, { facts, state }: Situation): string | undefi
   const unaware = deciding.filter(({ speaker }) => speaker.members?.includes(node) === false).map(one => one.node)
   if (unaware.length > 0) return `the speakers on ${shortList(unaware)} to see the one on ${node}`
   if (nodesNotForwarding(state.reports ?? new Map()).has(node)) return `kube-proxy on ${node} to pass its health check`
+  if (outdatedNodes(state.reports).includes(node)) return `${node} to recover from its loss of the API server`
   if (state.held?.has(node)) return `the hold-down period of ${node} to end (--hold-down)`
   return undefined
 }

@@ -59,6 +59,8 @@ async function findingsIn(live: FakeLiveCluster): Promise<string[]> {
 const REPORTS: [what: string, n1: Partial<NodeReport>, n2: Partial<NodeReport>, findings: string[]][] = [
   ['healthy nodes', {}, {}, []],
   ['a dead kube-proxy', { forwarding: 'failed' }, {}, ['warn kubeProxyUnhealthy n1']],
+  ['an outdated node', { outdated: true }, { outdated: false }, ['warn speakerLacksApiServer n1']],
+  ['an IPv4 address on a node without NDP', { withoutNdp: ['*'] }, {}, []],
   ['a cluster without kube-proxy', { forwarding: 'failed' }, { forwarding: 'failed' }, []],
   ['an owner without the subnet', { subnets: [] }, {}, ['warn ownerOffNetwork n1 default/web']],
   ['another node without the subnet', {}, { subnets: [] }, []],

@@ -1,9 +1,9 @@
 /** Problems that speakers report about their nodes. Each speaker knows the reports of all. */
-import { NodeSubnets } from '../../core/announcement/index.ts'
+import { NodeSubnets, nodeOutdated, outdatedNodes, whyNoNdp } from '../../core/announcement/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { adviceAgainst, unhealthyProxies } from '../diagnose/index.ts'
-import { NOT_QUERIED } from '../source/index.ts'
+import { type Cluster, NOT_QUERIED } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
@@ -21,6 +21,53 @@ export function proxyProblems({ answers: { views } = NOT_QUERIED }: Observed): F
   }))
 }
 
+/** A warning, because other nodes take over. Their speakers tell, since that of the node may be unreachable. */
+export function outdatedProblems({ answers: { views } = NOT_QUERIED }: Observed): Found[] {
+  const nodes = views.flatMap(({ speaker }) => outdatedNodes(new Map(Object.entries(speaker.reports ?? {}))))
+  return [...new Set(nodes)].map(node => {
+    const { code, message } = nodeOutdated(node)
+    return {
+      status: 'warn',
+      part: 'speakers',
+      code: 'speakerLacksApiServer',
+      summary: message,
+      fix: adviceAgainst(code),
+      nodes: [node],
+    }
+  })
+}
+
+/** IPv6 addresses whose owner cannot answer for them. */
+export function ndpProblems(
+  { cluster, answers: { views } = NOT_QUERIED }: Observed,
+  services: readonly ServiceRow[],
+): Found[] {
+  const reports = views.flatMap(({ speaker }) => Object.entries(speaker.reports ?? {}))
+  const lacking = new Map(reports.filter(([, { withoutNdp }]) => withoutNdp))
+  if (lacking.size === 0) return []
+  const named = namedInterfaces(cluster)
+  return services.flatMap(({ id, addresses, layer2: [owner] }): Found[] => {
+    const address = addresses.map(ip => parseAddress(ip)).find(one => one?.family === 'ipv6')
+    if (owner === undefined || address === undefined) return []
+    const reason = whyNoNdp(owner, lacking.get(owner), address, named.get(id) ?? 'all')
+    if (reason === undefined) return []
+    const { message: summary, fix } = reason
+    return [
+      { status: 'fail', part: 'services', code: 'noLinkLocalAddress', summary, fix, services: [id], nodes: [owner] },
+    ]
+  })
+}
+
+/** By Service, unless it is announced on all interfaces. */
+function namedInterfaces({ l2Statuses }: Cluster): Map<string, string[]> {
+  const named = new Map<string, string[]>()
+  for (const { status } of l2Statuses) {
+    const names = status?.interfaces?.flatMap(({ name }) => name ?? [])
+    if (names?.length) named.set(`${status!.serviceNamespace}/${status!.serviceName}`, names)
+  }
+  return named
+}
+
 /** A warning, because a link without an address may work. Advertisements that name interfaces are not judged. */
 export function subnetProblems(
   { cluster, answers: { views } = NOT_QUERIED }: Observed,
@@ -30,11 +77,7 @@ export function subnetProblems(
   const reports = views.flatMap(({ speaker }) => Object.entries(speaker.reports ?? {}))
   // A speaker of 0.1.0 drops the subnets from the reports of all nodes.
   const subnets = new NodeSubnets(new Map(reports.filter(([, report]) => report.subnets !== undefined)))
-  const withInterfaces = new Set(
-    cluster.l2Statuses.flatMap(({ status }) =>
-      status?.interfaces?.length ? `${status.serviceNamespace}/${status.serviceName}` : [],
-    ),
-  )
+  const withInterfaces = namedInterfaces(cluster)
   return services.flatMap(({ id, addresses, layer2: [owner] }) => {
     if (owner === undefined || withInterfaces.has(id)) return []
     const parsed = addresses.flatMap(text => parseAddress(text) ?? [])

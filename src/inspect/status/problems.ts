@@ -17,7 +17,7 @@ import { isAboutAnnouncing, isControllerOnly } from './controller-only.ts'
 import { firewallProblems } from './firewall.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
 import { missingPoolProblems } from './missing-pools.ts'
-import { proxyProblems, subnetProblems } from './node-health.ts'
+import { ndpProblems, outdatedProblems, proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
 import { hostProblems } from './other-hosts.ts'
 import { partlyAnnounced } from './own-addresses.ts'
@@ -39,6 +39,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...keyProblems(observed),
     ...firewallProblems(observed),
     ...proxyProblems(observed),
+    ...outdatedProblems(observed),
     ...ofConfiguration(observed.cluster),
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
     ...withoutSessions(rows, observed.cluster),
@@ -46,6 +47,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...ownerProblems(rows.services),
     ...partlyAnnounced(observed.cluster, rows.services, options),
     ...hostProblems(observed.cluster, rows.services),
+    ...ndpProblems(observed, rows.services),
     ...subnetProblems(observed, rows.services),
     ...missingPoolProblems(observed.cluster, rows.services),
     ...ofPools(rows.pools, observed.cluster),

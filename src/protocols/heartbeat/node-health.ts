@@ -13,6 +13,11 @@ import { decodeAddresses, decodeSubnets, encodeAddresses, encodeSubnets } from '
 const CORDON = ':cordon'
 const PORTLESS = ':portless'
 const KUBE_PROXY = ':proxy'
+/** Every speaker after 0.4.0 says one of these two. */
+const CURRENT = ':api'
+const OUTDATED = ':noapi'
+/** Followed by the tag of a link. */
+const WITHOUT_NDP = ':-'
 /** Followed by the tag of a BGPPeer. */
 const PEER_DOWN = ':!'
 /** Every speaker that announces addresses with a prefix from a link says so. */
@@ -56,6 +61,8 @@ function encodeReport(report: NodeReport): string[] {
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
   if (report.runsKubeProxy) entries.push(KUBE_PROXY)
+  if (report.outdated !== undefined) entries.push(report.outdated ? OUTDATED : CURRENT)
+  for (const tag of report.withoutNdp ?? []) entries.push(WITHOUT_NDP + tag)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
   for (const port of report.failingPorts) entries.push(`:${port}`)
   return entries
@@ -64,7 +71,9 @@ function encodeReport(report: NodeReport): string[] {
 function decodeReport(entries: readonly string[]): NodeReport | undefined {
   const forwarding = FORWARDING.find(word => entries.includes(`:${word}`))
   if (forwarding === undefined) return undefined
-  const downPeers = entries.flatMap(entry => (entry.startsWith(PEER_DOWN) ? entry.slice(PEER_DOWN.length) : []))
+  const tagsAfter = (mark: string) => entries.flatMap(entry => (entry.startsWith(mark) ? entry.slice(mark.length) : []))
+  const downPeers = tagsAfter(PEER_DOWN)
+  const withoutNdp = tagsAfter(WITHOUT_NDP)
   const subnets = decodeSubnets(entries)
   const addresses = decodeAddresses(entries)
   return {
@@ -73,6 +82,9 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     drainCordoned: entries.includes(CORDON),
     ...(entries.includes(PORTLESS) && { portless: true }),
     ...(entries.includes(KUBE_PROXY) && { runsKubeProxy: true }),
+    ...(entries.includes(CURRENT) && { outdated: false }),
+    ...(entries.includes(OUTDATED) && { outdated: true }),
+    ...(withoutNdp.length > 0 && { withoutNdp }),
     ...(downPeers.length > 0 && { downPeers }),
     ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
     ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),

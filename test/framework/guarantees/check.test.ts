@@ -60,6 +60,15 @@ guarantee('served', (breaks, holds) => {
   const gap = [announced(10), announced(40, first)]
   const failures = [connects(10, false), connects(40, true)]
   breaks('nobody takes over', [cut, gap])
+  const staysDark = (until: number, ...nodes: string[]) => [
+    during(5, until, 'api-unreachable', nodes),
+    endpoints(10, third),
+    connects(10, false),
+    connects(until, true),
+  ]
+  breaks('an owner without the API server stays dark', staysDark(200, first))
+  holds('it is not given up yet', staysDark(100, first))
+  holds('most nodes lack the API server', staysDark(200, first, second))
   holds('another node takes over', [cut, gap, announced(11, second)])
   breaks(
     'clients stay on a dead node for 11 s',

@@ -2,7 +2,16 @@
 
 import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasRules, isHealthy, isOutdated, isResponsive, mayHaveWrongRules, passesCheck } from './health.ts'
+import {
+  canServe,
+  hasRules,
+  isGivenUp,
+  isHealthy,
+  isOutdated,
+  isResponsive,
+  mayHaveWrongRules,
+  passesCheck,
+} from './health.ts'
 import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subject, settleMs } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
@@ -72,12 +81,19 @@ function served(run: Run, { service, address }: Subject): Judge {
     const { faults, nodes, announcers, connects } = moment
     const able = run.options.nodes.filter(node => canServe(node, service, moment, run))
     const connected = run.options.nodes.filter(node => faults.reach(node, 'client'))
+    const hasSuccessor = service.protocol === 'layer2' && able.some(node => passesCheck(node, moment))
+    const mayOwn = (node: string) => !hasSuccessor || !isGivenUp(node, moment)
     // The others elect an outdated node for an endpoint that it does not know yet.
     const isElectable = (node: string) =>
       service.protocol === 'layer2' && (service.policy === 'Cluster' || moment.endpoints[service.name]?.includes(node))
-    if (able.length === 0 || connected.some(node => isOutdated(node, service, moment) && isElectable(node)))
+    if (
+      able.length === 0 ||
+      connected.filter(mayOwn).some(node => isOutdated(node, service, moment) && isElectable(node))
+    )
       return undefined
-    const isKubeProxyWrong = announcers[address]?.some(node => mayHaveWrongRules(node, service, able, moment, run))
+    const isKubeProxyWrong = announcers[address]
+      ?.filter(mayOwn)
+      .some(node => mayHaveWrongRules(node, service, able, moment, run))
     const although = `although ${able.join(', ')} can serve it`
     const owesRoute = (node: string) =>
       service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0

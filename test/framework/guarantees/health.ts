@@ -1,5 +1,6 @@
 /** The terms of bounds.md: which nodes are healthy, and which can serve a Service. */
 import { DESELECTS } from '../faults/kinds.ts'
+import { boundMs } from './bounds.ts'
 import type { Header, WatchedService } from './history.ts'
 import type { Moment } from './moments.ts'
 
@@ -21,6 +22,11 @@ export function isOutdated(node: string, { name }: WatchedService, { nodes }: Mo
   return nodes[node]!.speakerView.missed.includes(name)
 }
 
+/** It has been without the API server for so long that it must leave its addresses to nodes that can serve. */
+export function isGivenUp(node: string, { nodes, clockMs }: Moment): boolean {
+  return clockMs - nodes[node]!.aloneWithoutApiAt >= boundMs('given-up')
+}
+
 function hasSpeaker(node: string, moment: Moment): boolean {
   return isResponsive(node, moment) && moment.clockMs >= moment.nodes[node]!.startedAt
 }
@@ -34,9 +40,10 @@ export function isHealthy(node: string, moment: Moment): boolean {
   return isConnected && hasSpeaker(node, moment) && hasRules(node, moment)
 }
 
-/** The check of kube-proxy has no reason to prefer another node. */
+/** Neither the check of kube-proxy nor a long loss of the API server is a reason to prefer another node. */
 export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
-  const { syncedAt, trustedUntil, noHealthPortAt, portSeenUntil } = nodes[node]!
+  const { syncedAt, trustedUntil, noHealthPortAt, portSeenUntil, givenUpUntil } = nodes[node]!
+  if (clockMs < givenUpUntil) return false
   return (clockMs >= syncedAt || clockMs < trustedUntil) && (clockMs >= noHealthPortAt || clockMs >= portSeenUntil)
 }
 

@@ -32,6 +32,12 @@ export interface NodeState {
   readonly noHealthPortAt: number
   /** Until when it may count that some node has opened its health port. */
   readonly portSeenUntil: number
+  /** Since when it lacks the API server, counted from the first moment at which a node that it reaches had it. */
+  readonly apiLostAt: number
+  /** Since when its speaker runs without the API server, and hears that most others have it. */
+  readonly aloneWithoutApiAt: number
+  /** Until when other nodes may be preferred for that. */
+  readonly givenUpUntil: number
 }
 
 interface View {
@@ -68,6 +74,9 @@ export const AT_START: NodeState = {
   calmAt: boundMs('served'),
   noHealthPortAt: boundMs('no-health-port'),
   portSeenUntil: 0,
+  apiLostAt: Infinity,
+  aloneWithoutApiAt: Infinity,
+  givenUpUntil: 0,
 }
 
 export function nextNodeState(node: string, step: Step, header: Header): NodeState {
@@ -94,6 +103,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   return {
     ...state,
     ...trustInRules(node, step),
+    ...apiLoss(node, step, header),
     isUnconfigured: state.isUnconfigured && isInvalid,
     startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
     renumberedUntil: endOf(
@@ -119,6 +129,23 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
       changed,
     }),
     proxyView: nextView(state.proxyView, clockMs, { isCutOff: isProxyStuck, isSilent: true, changed }),
+  }
+}
+
+function apiLoss(node: string, { faults, nodes, clockMs }: Step, { options, apiNode }: Header): Partial<NodeState> {
+  const hasApi = (one: string) => faults.reachesApi(one, apiNode)
+  if (hasApi(node)) return { apiLostAt: Infinity, aloneWithoutApiAt: Infinity }
+  const { apiLostAt, aloneWithoutApiAt, givenUpUntil } = nodes[node]!
+  const runs = (one: string) =>
+    clockMs >= nodes[one]!.startedAt && !faults.hit(one, 'speaker-frozen', 'node-hangs', 'address-lost')
+  const withApi = options.nodes.filter(other => hasApi(other) && faults.reach(node, other))
+  const current = withApi.filter(other => runs(other) && clockMs >= nodes[other]!.speakerView.currentAt)
+  const isAlone = runs(node) && 2 * current.length >= options.nodes.length
+  const mayBeGivenUp = clockMs - apiLostAt >= boundMs('short-loss') || clockMs < givenUpUntil
+  return {
+    apiLostAt: withApi.length > 0 ? Math.min(apiLostAt, clockMs) : apiLostAt,
+    aloneWithoutApiAt: isAlone ? Math.min(aloneWithoutApiAt, clockMs) : Infinity,
+    givenUpUntil: mayBeGivenUp ? clockMs + boundMs('recovered') : givenUpUntil,
   }
 }
 

@@ -4,6 +4,7 @@ import { boundMs } from './bounds.ts'
 import {
   canServe,
   hasHeartbeats,
+  isGivenUp,
   isHealthy,
   isOutdated,
   mayHaveWrongRules,
@@ -20,11 +21,18 @@ export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
   const hasTimedOut = byNode(run, node =>
     throughout(moments, [boundMs('hold-time'), 0], moment => !reachesRouter(node, moment)),
   )
+  /** For each node: the nodes that had a Pod and could serve when it last knew the Service. */
+  const known = byNode(run, (): string[] => [])
   return (moment, i) => {
     const able = options.nodes.filter(node => canServe(node, service, moment, run))
+    const withPod = able.filter(node => moment.endpoints[service.name]?.includes(node))
+    for (const node of options.nodes) if (!isOutdated(node, service, moment)) known[node] = withPod
     if (able.length === 0) return undefined
+    const knowsSuccessor = (node: string) =>
+      known[node]!.some(other => able.includes(other) && passesCheck(other, moment) && moment.faults.reach(node, other))
     const couldKnow = (node: string) =>
-      !isOutdated(node, service, moment) && !mayHaveWrongRules(node, service, able, moment, run)
+      (isGivenUp(node, moment) && knowsSuccessor(node)) ||
+      (!isOutdated(node, service, moment) && !mayHaveWrongRules(node, service, able, moment, run))
     const paths = moment.paths[address] ?? []
     return options.nodes
       .filter(node => paths.some(({ via }) => via === node) && !paths.some(({ via, works }) => via === node && works))

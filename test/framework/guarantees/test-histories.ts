@@ -33,7 +33,7 @@ type Setting = Partial<
   Options & Pick<WatchedService, 'protocol' | 'policy' | 'sharer'> & Pick<History, 'simulated' | 'apiNode'>
 >
 
-/** Two minutes of one Service that `first` announces. */
+/** One Service that `first` announces, for two minutes or until the last event. */
 export function historyOf(
   events: Events,
   { protocol = 'layer2', policy = 'Cluster', sharer, simulated, apiNode, ...options }: Setting = {},

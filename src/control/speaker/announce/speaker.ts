@@ -315,6 +315,7 @@ export class SpeakerController implements Task {
       interfaces: membership.interfaces(),
       reports: membership.reports(),
       isColdStart: lifecycle.conduct.isColdStart,
+      nodeWithoutApi: lifecycle.conduct.isolation.fromApi ? this.#options.node : undefined,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
       lostNodes: this.#lostNodes.read(),

@@ -1,11 +1,26 @@
 /** Checks whether this node forwards Service traffic, as cloud load balancers do, and tells the other speakers. */
 import type { NodeResource, ServiceResource } from '../../../api/kubernetes/index.ts'
-import { type NodeReport, nodesNotForwarding, passesCheck, peerTag } from '../../../core/announcement/index.ts'
+import {
+  type NodeReport,
+  nodesNotForwarding,
+  outdatedNodes,
+  passesCheck,
+  peerTag,
+} from '../../../core/announcement/index.ts'
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
 import { Subscriptions } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Clock, HealthPublisher, Informer, NodeReports, StreamTarget, Task, Timer } from '../../../ports/index.ts'
+import type {
+  ApiIsolation,
+  Clock,
+  HealthPublisher,
+  Informer,
+  NodeReports,
+  StreamTarget,
+  Task,
+  Timer,
+} from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { type DataPlaneDetector, type HttpGet, isRefused } from '../../shared/data-plane/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
@@ -23,7 +38,7 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   /** Why the node would reset the connections of other nodes, where they are to be kept. */
   readonly passingProblem?: () => Promise<string | undefined>
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
-  readonly membership: HealthPublisher & NodeReports
+  readonly membership: ApiIsolation & HealthPublisher & NodeReports
   /** A node leaves its routes only to nodes that have a session. */
   readonly sessions: {
     downPeers(): readonly string[]
@@ -86,6 +101,7 @@ export class ForwardingCheck implements Task {
     this.#subscriptions.add(
       membership.subscribe(changed),
       lifecycle.subscribe(['isolation'], changed),
+      lifecycle.subscribe(['isOutdated'], () => this.#publish()),
       sessions.reliance.subscribe(() => this.#publish()),
     )
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
@@ -220,12 +236,13 @@ export class ForwardingCheck implements Task {
   }
 
   #publish(): void {
-    const { membership, sessions, drainCordoned } = this.#options
+    const { membership, lifecycle, sessions, drainCordoned } = this.#options
     const downPeers = this.#sessionsMatter() ? sessions.downPeers().map(peerTag) : []
     membership.report({
       forwarding: this.#verdict.forwarding,
       failingPorts: this.#serviceChecks.failingPorts,
       drainCordoned,
+      outdated: lifecycle.conduct.isOutdated,
       ...(this.#verdict.isPortless && { portless: true }),
       ...(this.#wasKubeProxy && passesCheck(this.#verdict) && { runsKubeProxy: true }),
       ...(downPeers.length > 0 && { downPeers }),
@@ -235,11 +252,14 @@ export class ForwardingCheck implements Task {
 
   /**
    * Each change of a report makes all speakers decide again, so sessions are published only while a node fails the
-   * check or is about to, or while the route of a shared address or of a changing endpoint depends on them.
+   * check, is outdated or may soon be either, or while the route of a shared address or of a changing endpoint depends
+   * on them.
    */
   #sessionsMatter(): boolean {
-    if (this.#options.sessions.reliance.exists) return true
-    const reports = this.#options.membership.reports()
+    const { sessions, membership } = this.#options
+    if (sessions.reliance.exists || membership.isolated?.().size) return true
+    const reports = membership.reports()
+    if (outdatedNodes(reports).length > 0) return true
     return nodesNotForwarding(reports).size > 0 || [...reports.values()].some(one => one.forwarding === 'assumed')
   }
 

@@ -18,6 +18,8 @@ export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'rec
   readonly awaitsRelease: boolean
   /** Its watches have not caught up. */
   readonly isBehind: boolean
+  /** It has lacked the API server for long while most others had it, so they are preferred. */
+  readonly isOutdated: boolean
   /** It may take addresses that nobody answers for: its watches are behind, and it is otherwise healthy. */
   readonly mayTakeUnanswered: boolean
   /**
@@ -44,6 +46,7 @@ export const STARTING: Conduct = {
   reclaims: true,
   awaitsRelease: false,
   isBehind: false,
+  isOutdated: false,
   mayTakeUnanswered: false,
   certainty: 'changing',
   pausedLinks: [],
@@ -68,6 +71,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
     reclaims: state.reclaims,
     awaitsRelease: state.releaseUntilMs !== undefined,
     isBehind,
+    isOutdated: state.freshness.isOutdated,
     mayTakeUnanswered: isBehind && (name === 'Active' || name === 'Isolated(API)'),
     certainty: certaintyOf(state, name),
     pausedLinks: [...state.paused.keys()],

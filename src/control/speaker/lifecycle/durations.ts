@@ -10,6 +10,12 @@ export const DURATIONS = {
   oneLoss: 5000,
   /** Watches that are behind for this long have lost the API server. On a busy node they need seconds to open. */
   apiLost: 5000,
+  /**
+   * A node that alone lacks the API server is outdated after this time, in which Kubernetes gives a node up too. Other
+   * speakers need up to 45 s to notice a loss, so a shorter time would mistake a general one. The node stays outdated
+   * as long after the loss, because kube-proxy retries less often than the speaker.
+   */
+  outdated: 50_000,
   /** Reopened watches mostly catch up in this time. It replaces `apiLost` while an address may have no owner. */
   catchUp: 1000,
   /**

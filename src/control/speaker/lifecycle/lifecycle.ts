@@ -1,5 +1,6 @@
 /** Gathers the facts for `step`, and performs its effects. */
-import { passesCheck } from '../../../core/announcement/index.ts'
+
+import { nodeOutdated, passesCheck } from '../../../core/announcement/index.ts'
 import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type {
   Clock,
@@ -110,6 +111,7 @@ export class Lifecycle implements Task {
     const [state, effects] = step(this.#state, facts, input)
     const nextMs = nextStepMs(state, facts)
     if (state.holdDown.at !== this.#state.holdDown.at) this.#logHoldDown(state.holdDown)
+    if (state.freshness.isOutdated !== before.isOutdated) this.#logFreshness(state.freshness.isOutdated)
     this.#state = state
     this.#conduct = conductOf(state, facts)
     this.#alarm.set(nextMs === Infinity ? undefined : nextMs)
@@ -157,6 +159,13 @@ export class Lifecycle implements Task {
       ? 'hold-down: this node leaves its addresses to others for now'
       : 'hold-down has ended: this node takes part in elections'
     this.#options.log.info({ op: 'holdDown', held, settled: !held, msg })
+  }
+
+  #logFreshness(isOutdated: boolean): void {
+    const { node, log } = this.#options
+    const { code, message } = nodeOutdated(node)
+    if (isOutdated) log.warn({ event: code, msg: `${message}: asking the other speakers to take over` })
+    else log.info({ event: 'apiServerBack', msg: `node ${node} has the API server again, and takes part in elections` })
   }
 
   #perform(effect: Effect): void {

@@ -66,6 +66,13 @@ export interface Losses {
 
 export type Api = { readonly at: 'current' | 'lost' } | { readonly at: 'behind'; readonly sinceMs: number }
 
+/** Whether the node has lacked the API server for so long that others should announce in its place. */
+export interface Freshness {
+  readonly isOutdated: boolean
+  /** When that changes, if the facts stay as they are. */
+  readonly untilMs?: number
+}
+
 export type Routers =
   | { readonly at: 'connected' | 'lost' }
   | { readonly at: 'back'; readonly sinceMs: number; readonly hasCaughtUp: boolean }
@@ -99,6 +106,7 @@ export interface State {
   /** Until when it tells the others that its link is back, unless its watches catch up before. */
   readonly returningUntilMs?: number
   readonly api: Api
+  readonly freshness: Freshness
   /** When the input `verify watches` last reopened the watches. */
   readonly verifiedMs: number
   /** The speaker has just started, so it takes its addresses back from the interim owners. */
@@ -117,6 +125,7 @@ export const INITIAL: State = {
   losses: { missed: 0, sinceMs: -Infinity, earlier: 0, isMinority: false },
   paused: new Map(),
   api: { at: 'current' },
+  freshness: { isOutdated: false },
   verifiedMs: -Infinity,
   reclaims: true,
   routers: { at: 'connected' },

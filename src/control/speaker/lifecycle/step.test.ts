@@ -66,6 +66,7 @@ class Replay {
       [`holds ${heldRoutes} routes`]: heldRoutes !== 'none',
       'awaits release': conduct.awaitsRelease,
       'has its addresses': !conduct.reclaims,
+      outdated: conduct.isOutdated,
       ...standing,
     }
     const set = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? flag : []))

@@ -2,7 +2,7 @@
 import { DURATIONS } from './durations.ts'
 import { nextHoldDown } from './hold-down.ts'
 import { isolatesLink, isolatesRouters, nextLosses } from './isolation.ts'
-import type { Api, Contact, Effect, Facts, Input, Routers, State } from './state.ts'
+import type { Api, Contact, Effect, Facts, Freshness, Input, Routers, State } from './state.ts'
 
 export function step(before: State, observed: Facts, input: Input): [State, Effect[]] {
   if (input === 'stop' || before.phase.at === 'stopping') return [{ ...before, phase: { at: 'stopping' } }, []]
@@ -17,13 +17,15 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
   const [start, startEffects] = nextStart(before, facts, input)
   const [reannouncement, announceEffects] = nextReannouncement(before, facts, input)
+  const api = nextApi(before, facts)
   const state: State = {
     ...start,
     contact: nextContact(before, facts),
     losses: nextLosses(before, facts),
     paused: nextPaused(before, facts),
     returningUntilMs: hasLinkBack ? facts.nowMs + DURATIONS.returning : stillReturning(before, facts),
-    api: nextApi(before, facts),
+    api,
+    freshness: nextFreshness(before.freshness, api, facts),
     verifiedMs: verifies ? facts.nowMs : before.verifiedMs,
     reclaims: before.reclaims && input !== 'reclaimed all',
     releaseUntilMs: nextRelease(before, facts, input),
@@ -41,6 +43,7 @@ export function nextStepMs(state: State, { nowMs, hasLostAddress }: Facts): numb
   const { phase, contact, api, routers, holdDown, reannouncement } = state
   if (phase.at === 'stopping') return Infinity
   const times = [holdDown.untilMs, state.releaseUntilMs ?? Infinity, ...state.paused.values()]
+  times.push(state.freshness.untilMs ?? Infinity)
   if (phase.at === 'cold start') times.push(phase.untilMs ?? Infinity)
   if (reannouncement !== undefined) times.push(reannouncement.dueMs)
   if (isRejoining(state)) times.push(nowMs + DURATIONS.pollWhileRejoining)
@@ -145,6 +148,14 @@ function nextApi({ api, returningUntilMs }: State, { areWatchesBehind, nowMs }: 
   if (api.at === 'current') return { at: 'behind', sinceMs: nowMs }
   const limitMs = returningUntilMs !== undefined ? DURATIONS.catchUp : DURATIONS.apiLost
   return api.at === 'behind' && nowMs - api.sinceMs >= limitMs ? { at: 'lost' } : api
+}
+
+/** An outdated node stays so when the others lose the API server too, because they still know more. */
+function nextFreshness({ isOutdated, untilMs }: Freshness, api: Api, { doMostHaveApi, nowMs }: Facts): Freshness {
+  const isChanging = isOutdated ? api.at !== 'lost' : api.at === 'lost' && doMostHaveApi
+  if (!isChanging) return { isOutdated }
+  const dueMs = untilMs ?? nowMs + DURATIONS.outdated
+  return nowMs < dueMs ? { isOutdated, untilMs: dueMs } : { isOutdated: !isOutdated }
 }
 
 function nextRouters({ routers }: State, facts: Facts): Routers {

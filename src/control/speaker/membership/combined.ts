@@ -204,8 +204,8 @@ export class CombinedMembership implements Membership, Task {
   }
 
   /** The subnets are published as part of this node's report. */
-  publishSubnets(subnets: readonly string[]): void {
-    if (this.#own.setSubnets(subnets)) this.#view.ownReportChanged()
+  publishSubnets(subnets: readonly string[], withoutNdp: readonly string[]): void {
+    if (this.#own.setSubnets(subnets, withoutNdp)) this.#view.ownReportChanged()
   }
 
   publishAddresses(addresses: readonly string[]): void {

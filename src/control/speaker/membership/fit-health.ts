@@ -5,6 +5,7 @@ import { decodeHealth, encodeAddresses, encodeHealth, encodeSubnets } from '../.
 import { publishable } from './meta.ts'
 
 const MAX_DOWN_PEERS = 4
+const MAX_LINKS_WITHOUT_NDP = 4
 /** Further Services are announced without waiting for kube-proxy. */
 const MAX_PORTS = 16
 /** For interfaces, subnets and addresses. It is fixed, so that ports and peers that come and go move no address. */
@@ -23,6 +24,7 @@ export function fitHealth({ interfaces, report }: NodeHealth): NodeHealth {
   const limited: NodeReport = {
     ...report,
     failingPorts: report.failingPorts.slice(0, MAX_PORTS),
+    withoutNdp: report.withoutNdp?.slice(0, MAX_LINKS_WITHOUT_NDP),
     downPeers: downPeers.length > MAX_DOWN_PEERS ? [ALL_PEERS] : downPeers,
     ...(subnets && !fits(links) && { subnets: 'unknown' }),
     ...(addresses && !fits([...links, ...encodeAddresses(addresses)]) && { addresses: 'unknown' }),

@@ -47,11 +47,14 @@ test('a held node takes its addresses back before it tells the others to release
 test('subnets are part of each later report, and a change makes this speaker decide again', async () => {
   const setup = await new MembershipSetup().start()
   const { membership, gossip } = setup
-  membership.publishSubnets(['192.0.2.0/24'])
+  membership.publishSubnets(['192.0.2.0/24'], [])
   membership.publish([])
   membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false })
   assert.deepEqual(gossip.at(-1)?.report?.subnets, ['192.0.2.0/24'])
   setup.eventsIn(10)
-  membership.publishSubnets([])
+  membership.publishSubnets([], [])
   assert.deepEqual([setup.eventsIn(10), membership.reports().get('a')?.subnets], [['NodeUpdate a'], []])
+  membership.publish(['eth1'])
+  membership.publishSubnets([], ['*', 'eth1', 'pod7'])
+  assert.deepEqual(gossip.at(-1)?.report?.withoutNdp, ['*', 'eth1'], 'no advertisement names pod7')
 })

@@ -1,5 +1,5 @@
 /** What this speaker says about itself, by memberlist and by heartbeats. */
-import { type NodeReport, sameReport } from '../../../core/announcement/index.ts'
+import { linkTag, type NodeReport, sameReport, UNNAMED_LINKS } from '../../../core/announcement/index.ts'
 import { type Heartbeats, STARTING } from '../../../ports/index.ts'
 import { fitHealth } from './fit-health.ts'
 import type { MemberlistMembership } from './memberlist.ts'
@@ -12,6 +12,7 @@ export class OwnStatus {
   #interfaces: readonly string[] | undefined
   #report: NodeReport | undefined
   #subnets: readonly string[] | undefined
+  #withoutNdp: readonly string[] = []
   #addresses: readonly string[] = []
 
   constructor(memberlist: MemberlistMembership, heartbeats: Heartbeats | undefined) {
@@ -43,8 +44,9 @@ export class OwnStatus {
   }
 
   /** Returns whether anything new was published. */
-  setSubnets(subnets: readonly string[]): boolean {
+  setSubnets(subnets: readonly string[], withoutNdp: readonly string[]): boolean {
     this.#subnets = subnets
+    this.#withoutNdp = withoutNdp
     return this.#publishHealth()
   }
 
@@ -55,9 +57,11 @@ export class OwnStatus {
   }
 
   #publishHealth(): boolean {
+    const published = [UNNAMED_LINKS, ...(this.#interfaces ?? [])]
+    const withoutNdp = published.filter(name => this.#withoutNdp.includes(name)).map(linkTag)
     const { interfaces, report } = fitHealth({
       interfaces: this.#interfaces,
-      report: this.#report && { ...this.#report, subnets: this.#subnets, addresses: this.#addresses },
+      report: this.#report && { ...this.#report, subnets: this.#subnets, addresses: this.#addresses, withoutNdp },
     })
     const before = this.#status
     if (interfaces?.join('/') === before.interfaces?.join('/') && sameReport(report, before.report)) return false

@@ -14,7 +14,7 @@ function link(name: string, ...cidrs: string[]): NetworkInterface {
 }
 
 const LAN = link('eth0', '192.0.2.11/24', '192.0.2.5/24', 'fe80::1/64')
-const DMZ = link('eth1', '198.51.100.11/24', '2001:db8::11/64')
+const DMZ = link('eth1', '198.51.100.11/24', '2001:db8::11/64', 'fe80::1/64')
 const ALL = '192.0.2.0/24 198.51.100.0/24 2001:db8::/64'
 
 /** Starts with both links. The result sets other links, and returns what that has published. */
@@ -26,7 +26,7 @@ function open() {
     address: parseAddress('192.0.2.11')!,
     interfaces,
     excludes: name => name === 'cni0',
-    publish: subnets => published.push(subnets.join(' ')),
+    publish: (subnets, withoutNdp) => published.push([...subnets, ...withoutNdp].join(' ')),
   }).start()
   assert.deepEqual(published.splice(0), [ALL])
   return (...links: NetworkInterface[]) => {
@@ -45,7 +45,7 @@ test('a subnet goes with the carrier, and returns when a host was heard', () => 
 test('links of Pods, host addresses and links on which nothing is announced publish nothing', () => {
   const set = open()
   const pods = Array.from({ length: 250 }, (_, i) => link(`pod${i}`, `10.244.${i}.1/${30 + (i % 3)}`, 'fe80::2/64'))
-  const ipvs = link('kube-ipvs0', '203.0.113.1/32', '2001:db8:1::1/128')
+  const ipvs = link('kube-ipvs0', '203.0.113.1/32', '2001:db8:1::1/128', 'fe80::3/64')
   const tunnel = { ...link('wg0', '10.9.0.1/24'), noArp: true }
   assert.deepEqual(set(DMZ, LAN, ipvs, tunnel, link('cni0', '10.245.0.1/24'), ...pods), [])
   assert.deepEqual(set(LAN, DMZ), [])
@@ -61,4 +61,12 @@ test('a node without its memberlist address keeps its subnets, since all nodes m
   const set = open()
   assert.deepEqual(set(link('eth0')), [])
   assert.deepEqual(set(LAN), ['192.0.2.0/24'])
+})
+
+test('a link without a link-local address is in no IPv6 subnet, and is named', () => {
+  const set = open()
+  assert.deepEqual(set(LAN, DMZ, link('vlan5')), [`${ALL} vlan5`])
+  assert.deepEqual(set(LAN, link('eth1', '2001:db8::11/64')), ['192.0.2.0/24 * eth1'])
+  assert.deepEqual(set(LAN), ['192.0.2.0/24'])
+  assert.deepEqual(set(link('eth0', '192.0.2.11/24')), ['192.0.2.0/24 * eth0'])
 })

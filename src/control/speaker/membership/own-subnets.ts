@@ -1,7 +1,8 @@
-/** Publishes the subnets in which this node has a working link. */
+/** Publishes the subnets in which this node has a working link, and the links on which it cannot do NDP. */
+import { UNNAMED_LINKS } from '../../../core/announcement/index.ts'
 import { type Address, formatPrefix, hasSubnet, prefixOf, sameAddress } from '../../../core/ip/index.ts'
 import type { Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'
-import { arpIneligible } from '../../../protocols/ethernet/index.ts'
+import { arpIneligible, linkLocal } from '../../../protocols/ethernet/index.ts'
 
 export interface OwnSubnetsOptions {
   /** Of memberlist and heartbeats. */
@@ -9,7 +10,7 @@ export interface OwnSubnetsOptions {
   readonly interfaces: Interfaces
   /** Interfaces on which nothing is announced (`excludel2.yaml`). */
   readonly excludes: (name: string) => boolean
-  readonly publish: (subnets: readonly string[]) => void
+  readonly publish: (subnets: readonly string[], withoutNdp: readonly string[]) => void
 }
 
 /**
@@ -20,6 +21,7 @@ export class OwnSubnets implements Task {
   readonly name = 'subnets'
   readonly #options: OwnSubnetsOptions
   #published: readonly string[] | undefined
+  #withoutNdp: readonly string[] = []
   #unsubscribe = () => {}
 
   constructor(options: OwnSubnetsOptions) {
@@ -39,10 +41,13 @@ export class OwnSubnets implements Task {
     const links = this.#options.interfaces.current()
     // A change that the others cannot hear would make this speaker give up addresses that none of them takes.
     if (this.#published !== undefined && !links.some(link => this.#reachesSpeakers(link))) return
-    const subnets = [...new Set(links.flatMap(link => this.#workingSubnets(link)))].sort()
-    if (subnets.join() === this.#published?.join()) return
+    const eligible = links.filter(link => arpIneligible(link, this.#options.excludes) === undefined)
+    const withoutNdp = linksWithoutNdp(eligible)
+    const subnets = [...new Set(eligible.flatMap(link => this.#workingSubnets(link)))].sort()
+    if (subnets.join() === this.#published?.join() && withoutNdp.join() === this.#withoutNdp.join()) return
     this.#published = subnets
-    this.#options.publish(subnets)
+    this.#withoutNdp = withoutNdp
+    this.#options.publish(subnets, withoutNdp)
   }
 
   #reachesSpeakers({ carrier, addresses }: NetworkInterface): boolean {
@@ -51,8 +56,21 @@ export class OwnSubnets implements Task {
 
   /** A link that has heard no host since its carrier came back attracts no address, but keeps those that it has. */
   #workingSubnets(link: NetworkInterface): string[] {
-    const subnets = link.addresses.filter(hasSubnet).map(one => formatPrefix(prefixOf(one.address, one.length)))
-    if (subnets.length === 0 || !link.carrier || arpIneligible(link, this.#options.excludes) !== undefined) return []
+    if (!link.carrier) return []
+    const usable = link.addresses.filter(({ address }) => address.family === 'ipv4' || hasNdp(link))
+    const subnets = usable.filter(hasSubnet).map(one => formatPrefix(prefixOf(one.address, one.length)))
     return link.isSilent ? subnets.filter(subnet => this.#published?.includes(subnet)) : subnets
   }
+}
+
+function hasNdp(link: NetworkInterface): boolean {
+  return linkLocal(link) !== undefined
+}
+
+function linksWithoutNdp(links: readonly NetworkInterface[]): string[] {
+  const lacking = links.filter(link => !hasNdp(link))
+  const names = lacking.map(({ name }) => name)
+  const isMeantForIpv6 = ({ carrier, addresses }: NetworkInterface) =>
+    carrier && addresses.some(one => one.address.family === 'ipv6' && hasSubnet(one))
+  return lacking.length === links.length || lacking.some(isMeantForIpv6) ? [UNNAMED_LINKS, ...names] : names
 }

@@ -15,6 +15,7 @@ export const ALONE: PeerFacts = {
   isAnotherStarting: false,
   isAnotherStable: false,
   areAllReturning: false,
+  doMostHaveApi: false,
   usableInterfaces: [],
 }
 
@@ -38,6 +39,8 @@ export function peerFactsOf(
   // After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed.
   for (const [node, { state }] of unlisted) if (state === 'alive') missed.add(node)
   const reached = [...members].filter(node => node !== self && !missed.has(node))
+  // Upstream's speakers have no report, and would not say that they are isolated.
+  const withApi = reached.map(node => listed.get(node)!).filter(({ report, isolated }) => report && !isolated)
   const isAlone = statuses.size === 1
   const missesAny = lacksDiscovered || missed.size > 0 || reached.some(node => listed.get(node)!.suspect)
   return {
@@ -56,6 +59,7 @@ export function peerFactsOf(
     isAnotherStarting: [...statuses.values()].includes('joining'),
     isAnotherStable: reached.some(node => listed.get(node)!.stable),
     areAllReturning: reached.length > 0 && reached.every(node => listed.get(node)!.returning),
+    doMostHaveApi: 2 * withApi.length > reached.length,
     usableInterfaces: own.interfaces ?? [],
   }
 }

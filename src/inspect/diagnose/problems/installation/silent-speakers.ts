@@ -32,7 +32,7 @@ export const SILENT_SPEAKERS = defineProblems([
   {
     code: 'speakerLacksApiServer',
     check: 'speakers',
-    seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
+    seen: 'a ready speaker is silent or behind and logs failed API requests, or a speaker says that it is outdated',
     anchor: GUIDE.apiServer,
     affects: ['installation', 'configuration', 'membership', 'announcement', 'l2-answer'],
     isSymptom: true,
