@@ -62,7 +62,7 @@ test('two speakers that have lost the API server at different times agree on one
 })
 
 for (const [knowledge, outageMs] of [
-  ['has noticed', 70_000],
+  ['has noticed', 52_000], // the test ends before the node counts as outdated
   ['has not noticed', 0],
 ] as const)
   test(`with --no-fail-back, a speaker that ${knowledge} the outage takes what nobody answers for`, async () => {
