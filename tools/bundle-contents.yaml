@@ -371,8 +371,18 @@ configure:
   - apps/configure
   - control/configure
   - control/controller/webhooks
+  - control/shared/cluster-use
+  - control/shared/config
   - core
+  - core/allocator
+  - core/announcement
   - core/config
+  - core/dhcp
+  - core/election
   - core/ip
   - core/link-prefix
+  - inspect/explain
+  - inspect/plan
+  - inspect/source
   - ports
+  - speaker-api

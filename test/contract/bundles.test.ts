@@ -44,7 +44,11 @@ test('each bundle contains the folders that tools/bundle-contents.yaml lists', a
 })
 
 test('the daemons import nothing of metallbctl, the page, the lab or the tests', () => {
-  const sources = Object.keys(metafile.inputs)
+  // The chart's Job is no daemon, and uses the code of `metallbctl plan`.
+  const entries = Object.values(metafile.outputs).flatMap(({ entryPoint }) => entryPoint ?? [])
+  const reached = new Set(entries.filter(entry => entry !== 'src/apps/configure/main.ts'))
+  for (const source of reached) for (const { path } of metafile.inputs[source]?.imports ?? []) reached.add(path)
+  const sources = [...reached]
   assert.ok(sources.includes('src/apps/speaker/main.ts'))
   const foreign =
     /^(src\/(inspect|page|lab|testing|apps\/(cli|console))|test|bench|tools)\/|^src\/apps\/metallbctl\.ts$/

@@ -55,6 +55,7 @@ const frrResources = (container: string): Effect => [RESOURCES, `${container}.re
 export const METALLB_VALUES: Effects = {
   highAvailability: [true, 'args[]: --no-fail-back=true'],
   addresses: [['192.0.2.0/24'], CONFIGURATION],
+  acceptLoss: ['change-1', 'args[]: --accept-loss=change-1', { addresses: ['192.0.2.0/24'] }],
   ...under('configuration', {
     ipAddressPools: [{ some: {} }, CONFIGURATION],
     l2Advertisements: [{ some: {} }, CONFIGURATION],

@@ -23,6 +23,8 @@ export const KINDS: readonly ResourceType[] = [
 
 /** Its value is the object's own name, so that a copy under another name does not count as made by the chart. */
 export const ENTRY_LABEL = 'metallb.io/helm-entry'
+export const FIELD_MANAGER = 'metallb-configure'
+export const SECRET = 'metallb-helm-configuration'
 
 export interface Change {
   readonly wanted: readonly KubeObject[]
@@ -39,4 +41,13 @@ export function isFromValues({ metadata }: KubeObject): boolean {
 
 export function isSameObject(one: KubeObject, other: KubeObject): boolean {
   return one.kind === other.kind && one.metadata.name === other.metadata.name
+}
+
+export function nameOf({ kind, metadata }: KubeObject): string {
+  return `${kind} ${metadata.name}`
+}
+
+export function withEntryLabel(object: KubeObject, value: string): KubeObject {
+  const labels = { ...object.metadata.labels, [ENTRY_LABEL]: value }
+  return { ...object, metadata: { ...object.metadata, labels } }
 }

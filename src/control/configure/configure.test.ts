@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ipAddressPools, jobs } from '../../api/index.ts'
+import { ipAddressPools, jobs, secrets } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { type Clock, KubeError } from '../../ports/index.ts'
 import { pool, withMetadata } from '../../testing/cluster-objects.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
-import { ENTRY_LABEL } from './change.ts'
-import { configure } from './index.ts'
+import { ENTRY_LABEL, SECRET } from './change.ts'
+import { type ConfigureOptions, configure } from './configure.ts'
 
 const namespace = 'metallb-system'
 const poolNamed = (name: string) =>
@@ -35,8 +35,20 @@ function setUp(name: string, errorOfDryRun: (nowMs: number) => KubeError) {
     return kube.put(type, patch.body as never)
   }
   const lines: string[] = []
-  const readValues = async () => ({ objects: [poolNamed(name)], owners: [] })
-  const run = () => configure({ kube, clock, namespace, parse: {}, readValues, print: line => lines.push(line) })
+  kube.put(secrets, { metadata: { namespace, name: SECRET }, data: { objects: 'entries' } })
+  const run = (options: Partial<ConfigureOptions> = {}) =>
+    configure({
+      kube,
+      clock,
+      namespace,
+      parse: {},
+      consent: '',
+      isRollback: false,
+      entriesIn: () => ({ wanted: [poolNamed(name)], former: [poolNamed('old')] }),
+      lossFinder: () => () => [],
+      print: line => lines.push(line),
+      ...options,
+    })
   return { kube, lines, run }
 }
 
@@ -68,4 +80,38 @@ test("only the chart's finished Jobs expire", async () => {
   await run()
   const lifetimes = (await kube.list(jobs)).map(({ spec }) => spec?.ttlSecondsAfterFinished)
   assert.deepEqual(lifetimes, [0, undefined, undefined])
+})
+
+const HARMFUL: Partial<ConfigureOptions> = {
+  lossFinder: () => () => [{ service: 'default/web', address: '192.0.2.1', what: 'address' }],
+}
+const appliedIn = async (kube: FakeKube) => (await kube.get(secrets, { namespace, name: SECRET })).data?.applied
+
+test('a refused run still frees the objects from their owner, and its entries do not count as applied', async () => {
+  const { kube, run } = setUp('new', () => DENIED)
+  const secret = { apiVersion: 'v1', kind: 'Secret', name: SECRET, uid: '1' }
+  const other = { ...secret, name: 'other' }
+  kube.put<KubeObject>(ipAddressPools, withMetadata(poolNamed('old'), { ownerReferences: [secret, other] }))
+  await assert.rejects(run(HARMFUL), /acceptLoss/)
+  assert.deepEqual((await kube.get(ipAddressPools, { namespace, name: 'old' })).metadata.ownerReferences, [other])
+  assert.equal(await appliedIn(kube), undefined)
+})
+
+test('a rollback succeeds, and says what it has left', async () => {
+  const { kube, lines, run } = setUp('new', () => DENIED)
+  await run({ ...HARMFUL, isRollback: true })
+  assert.match(lines.at(-1)!, /^Warning: IPAddressPool old is left as it is.*default\/web/)
+  assert.equal(await appliedIn(kube), 'entries')
+})
+
+test('a consent lasts when the run is interrupted between two writes', async () => {
+  const { kube, lines, run } = setUp('new', () => DENIED)
+  const consent = await run(HARMFUL).catch(({ message }) => message.split('acceptLoss=')[1])
+  const patch = kube.patch
+  kube.patch = async (type, ref, request) => {
+    if (lines.at(-1) === 'IPAddressPool old deleted') throw NO_WEBHOOK
+    return patch(type, ref, { ...request, ...(lines.length > 0 && { dryRun: undefined }) })
+  }
+  await run({ ...HARMFUL, consent })
+  assert.deepEqual(lines.slice(1, 3), ['Waiting: failed calling webhook', 'IPAddressPool new applied'])
 })

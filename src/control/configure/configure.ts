@@ -1,17 +1,19 @@
 /** Makes the cluster's configuration equal that of the values. */
-import { jobs, nodes, type ParseOptions, parseService, services } from '../../api/index.ts'
-import type { KubeObject, OwnerReference, ResourceType } from '../../core/object.ts'
+import { jobs, type SecretResource, secrets } from '../../api/index.ts'
+import type { KubeObject, ResourceType } from '../../core/object.ts'
 import { type Clock, type KubeApi, KubeError, sleep } from '../../ports/index.ts'
-import { type Change, ENTRY_LABEL, KINDS } from './change.ts'
-import { plan, type Step } from './plan.ts'
+import { FIELD_MANAGER, KINDS, nameOf, SECRET } from './change.ts'
+import { decide, warningsOf } from './decide.ts'
+import type { Loss } from './loss.ts'
+import type { Step } from './plan.ts'
+import { type Entries, readRequest, type Settings } from './read.ts'
 
-export interface ConfigureOptions {
+export interface ConfigureOptions extends Settings {
   readonly kube: KubeApi
   readonly clock: Clock
-  readonly namespace: string
-  readonly parse: ParseOptions
-  /** Called for each attempt, so that a Job that has waited does not undo a later upgrade. */
-  readValues(): Promise<{ objects: readonly KubeObject[]; owners: OwnerReference[] }>
+  /** A rollback takes no values, and so no consent. It counts as a run with unchanged entries. */
+  readonly isRollback: boolean
+  entriesIn(secret: SecretResource): Entries
   print(line: string): void
 }
 
@@ -20,14 +22,23 @@ const MAX_WAIT_MS = 270_000
 const RETRY_MS = 1000
 const JOB_LABEL = 'metallb.io/job'
 
-/** Waits for CRDs, permissions and the webhook, which are installed with the Job. @throws InvalidValues, KubeError */
+/** What one attempt passes on to the next. */
+interface Progress {
+  accepted: readonly Loss[]
+}
+
+/**
+ * Waits for CRDs, permissions and the webhook, which are installed with the Job.
+ * @throws InvalidValues, LossRefused, KubeError
+ */
 export async function configure(options: ConfigureOptions): Promise<void> {
   const { clock, print } = options
   const deadline = clock.monotonic() + MAX_WAIT_MS
+  const progress: Progress = { accepted: [] }
   let lastReason = ''
   for (;;) {
     try {
-      return await attempt(options)
+      return await attempt(options, progress)
     } catch (error) {
       const mayPass = error instanceof KubeError && error.code !== 'INVALID' && !isDeniedByWebhook(error)
       if (!mayPass || clock.monotonic() >= deadline) throw error
@@ -38,15 +49,27 @@ export async function configure(options: ConfigureOptions): Promise<void> {
   }
 }
 
-async function attempt(options: ConfigureOptions): Promise<void> {
-  const { kube, print } = options
+async function attempt(options: ConfigureOptions, progress: Progress): Promise<void> {
+  const { kube, namespace, print } = options
   await expireEarlierJobs(options)
-  const steps = plan(await readChange(options))
+  // It is read in each attempt, so that a Job that has waited does not undo a later upgrade.
+  const secret = await kube.get(secrets, { namespace, name: SECRET })
+  const { wanted, former } = options.entriesIn(secret)
+  const request = await readRequest(kube, options, { wanted, former: options.isRollback ? wanted : former })
+  for (const object of request.stored) await removeOwner(options, object)
+  const decision = decide({ ...request, accepted: progress.accepted })
+  progress.accepted = decision.accepted
+  await carryOut(options, decision.steps)
+  await kube.patch(secrets, secret.metadata, { type: 'merge', body: { data: { applied: secret.data?.objects } } })
+  for (const warning of warningsOf(decision)) print(`Warning: ${warning}`)
+}
+
+async function carryOut({ kube, print }: ConfigureOptions, steps: readonly Step[]): Promise<void> {
   await dryRun(kube, steps)
   for (const { action, object } of steps) {
     if (action === 'apply') await apply(kube, object)
     else await kube.delete(typeOf(object), object.metadata, { uid: object.metadata.uid })
-    print(`${object.kind} ${object.metadata.name} ${action === 'apply' ? 'applied' : 'deleted'}`)
+    print(`${nameOf(object)} ${action === 'apply' ? 'applied' : 'deleted'}`)
   }
 }
 
@@ -57,21 +80,19 @@ async function expireEarlierJobs({ kube, namespace }: ConfigureOptions): Promise
     if (status?.succeeded || status?.failed) await kube.patch(jobs, metadata, { type: 'merge', body })
 }
 
-async function readChange({ kube, namespace, parse, readValues }: ConfigureOptions): Promise<Change> {
-  const { objects, owners } = await readValues()
-  const lists = await Promise.all(KINDS.map(type => kube.list(type, { namespace })))
-  return {
-    wanted: objects.map(object => marked(object, owners)),
-    stored: lists.flat(),
-    nodes: await kube.list(nodes),
-    services: (await kube.list(services)).map(service => parseService(service)),
-    parse,
+/** Release 0.4.0 made the Secret the owner of its objects, so Kubernetes would delete them with it. */
+async function removeOwner({ kube, print }: ConfigureOptions, object: KubeObject): Promise<void> {
+  const { ownerReferences: owners = [], resourceVersion } = object.metadata
+  const ownerReferences = owners.filter(({ kind, name }) => kind !== 'Secret' || name !== SECRET)
+  if (ownerReferences.length === owners.length) return
+  const body = { metadata: { resourceVersion, ownerReferences } }
+  try {
+    await kube.patch(typeOf(object), object.metadata, { type: 'merge', body })
+  } catch (error) {
+    // The webhook admits no write to an invalid object, and these values may be its repair.
+    if (!isDeniedByWebhook(error)) throw error
+    print(`Warning: the Secret ${SECRET} still owns ${nameOf(object)}: ${(error as Error).message}`)
   }
-}
-
-function marked(object: KubeObject, ownerReferences: OwnerReference[]): KubeObject {
-  const labels = { ...object.metadata.labels, [ENTRY_LABEL]: object.metadata.name }
-  return { ...object, metadata: { ...object.metadata, labels, ownerReferences } }
 }
 
 /** The API server has rules of its own, such as immutable fields. They must not stop a change that is half done. */
@@ -86,8 +107,13 @@ async function dryRun(kube: KubeApi, steps: readonly Step[]): Promise<void> {
 }
 
 function apply(kube: KubeApi, body: KubeObject, options: { dryRun?: 'All' } = {}) {
-  const fieldManager = 'metallb-configure'
-  return kube.patch(typeOf(body), body.metadata, { type: 'apply', body, fieldManager, force: true, ...options })
+  return kube.patch(typeOf(body), body.metadata, {
+    type: 'apply',
+    body,
+    fieldManager: FIELD_MANAGER,
+    force: true,
+    ...options,
+  })
 }
 
 function typeOf(object: KubeObject): ResourceType {

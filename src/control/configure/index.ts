@@ -1,2 +1,7 @@
+export { SECRET } from './change.ts'
 export { configure } from './configure.ts'
+export { type Decision, decide, warningsOf } from './decide.ts'
+export { formatEdit } from './edits.ts'
+export { type FindLosses, type Loss, LossRefused } from './loss.ts'
 export { InvalidValues } from './problems.ts'
+export { type ClusterObjects, type Entries, readRequest, type Settings } from './read.ts'

@@ -1,11 +1,12 @@
 /** Finds what would be lost if the operator replaced a newer release, of upstream or ours. */
 import { configurationKinds, type DaemonSetResource, droppedFields, metalLBs } from '../../api/index.ts'
+import { type FieldSet, managedFieldsOf } from '../../core/managed-fields.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { InstallProblem } from './conditions.ts'
 import { FRR_K8S } from './desired.ts'
 import { ifPermitted } from './requests.ts'
-import { type FieldSet, managedFieldsOf, UPSTREAM_FRR_K8S } from './upstream.ts'
+import { UPSTREAM_FRR_K8S } from './upstream.ts'
 
 /**
  * The fields of MetalLB's stored configuration that this release lacks, each with its object. Our CRDs are applied

@@ -1,5 +1,6 @@
 /** Takes over what upstream's operator has installed. */
 import { type DaemonSetResource, daemonSets, deployments, secrets } from '../../api/index.ts'
+import { type FieldSet, type ManagedFields, managedFieldsOf } from '../../core/managed-fields.ts'
 import type { KubeObject, ObjectRef, ResourceType } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { FRR_K8S, MANAGED_BY } from './desired.ts'
@@ -12,18 +13,6 @@ const OLD_FIELD_MANAGER = 'manager'
 export const UPSTREAM_FRR_K8S = 'frr-k8s'
 /** A Pod of frr-k8s is ready before FRR has its sessions. */
 export const FRR_K8S_SETTLE_SECONDS = 20
-
-export type FieldSet = { readonly [field: string]: FieldSet }
-
-interface ManagedFields {
-  readonly manager?: string
-  readonly operation?: string
-  readonly subresource?: string
-  readonly fieldsV1?: FieldSet
-}
-
-export const managedFieldsOf = ({ metadata }: KubeObject): ManagedFields[] =>
-  (metadata as { managedFields?: ManagedFields[] }).managedFields ?? []
 
 const isOfAnOperator = ({ manager, subresource }: ManagedFields) =>
   !subresource && (manager === FIELD_MANAGER || manager === OLD_FIELD_MANAGER)

@@ -1,6 +1,6 @@
 /** Kubernetes makes an EndpointSlice for every Service with a selector. Files and new Services do not have it yet. */
 import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
-import { objectKey } from '../../core/object.ts'
+import { type KubeObject, objectKey } from '../../core/object.ts'
 import { shortList } from '../../core/words.ts'
 import type { Cluster } from '../source/index.ts'
 
@@ -8,12 +8,9 @@ type Endpoints = EndpointSliceResource['endpoints']
 
 /** `before`: the cluster without the change. An EndpointSlice that the change deletes is not replaced. */
 export function withAssumedEndpoints(cluster: Cluster, before: Cluster): { cluster: Cluster; assumptions: string[] } {
-  const nodes = (cluster.snapshot.nodes ?? []).map(({ metadata }) => metadata.name)
   const known = new Set([...before.endpointSlices, ...cluster.endpointSlices].map(serviceKeyOf))
   const lacking = cluster.services.filter(service => needsSlice(service) && !known.has(objectKey(service.metadata)))
-  const [onEveryNode, onUnknownNode] = [endpointsOn(nodes), endpointsOn([undefined])]
-  const assumed = lacking.map(service => sliceOf(service, isLocal(service) ? onEveryNode : onUnknownNode))
-  const endpointSlices = [...cluster.endpointSlices, ...assumed]
+  const endpointSlices = [...cluster.endpointSlices, ...endpointsEverywhere(lacking, cluster.snapshot.nodes ?? [])]
   const assumptions = [
     ...assumptionAbout(
       lacking.filter(service => !isLocal(service)),
@@ -22,6 +19,16 @@ export function withAssumedEndpoints(cluster: Cluster, before: Cluster): { clust
     ...assumptionAbout(lacking.filter(isLocal), 'a ready endpoint on every node is assumed'),
   ]
   return { cluster: { ...cluster, endpointSlices }, assumptions }
+}
+
+/** With these, every node may announce the Services. */
+export function endpointsEverywhere(
+  services: readonly ServiceResource[],
+  nodes: readonly KubeObject[],
+): EndpointSliceResource[] {
+  const onEveryNode = endpointsOn(nodes.map(({ metadata }) => metadata.name))
+  const onUnknownNode = endpointsOn([undefined])
+  return services.map(service => sliceOf(service, isLocal(service) ? onEveryNode : onUnknownNode))
 }
 
 function serviceKeyOf({ metadata: { namespace, labels } }: EndpointSliceResource): string {

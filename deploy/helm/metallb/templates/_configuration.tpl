@@ -31,23 +31,60 @@
 {{- end }}
 
 {{/*
-Not empty if the release needs the Job. When the last entry goes, Helm deletes the Secret, and Kubernetes the objects that it owns.
-With crds.keep it owns none, so the Job runs once more.
+The entries before this upgrade, as a JSON list. Those in the cluster's Secret do not count if their Job has not succeeded.
+Empty without a cluster, as in helm template: only then does lookup return no list at all.
 */}}
-{{- define "metallb.configure.needed" -}}
-{{- if ne (include "metallb.configuration" .) "[]" }}yes
-{{- else if .Values.crds.keep }}
-{{- $former := lookup "v1" "Secret" .Release.Namespace "metallb-helm-configuration" }}
-{{- if dig "data" "objects" (b64enc "[]") $former | b64dec | fromJsonArray }}yes{{ end }}
+{{- define "metallb.configuration.former" -}}
+{{- if lookup "v1" "Secret" .Release.Namespace "" }}
+{{- $data := (lookup "v1" "Secret" .Release.Namespace "metallb-helm-configuration").data | default dict }}
+{{- $hasFailed := and (hasKey $data "former") (ne (get $data "applied") (get $data "objects")) }}
+{{- get $data (ternary "former" "objects" $hasFailed) | b64dec | default "[]" }}
 {{- end }}
+{{- end }}
+
+{{/* The Job: (list . isRollback) */}}
+{{- define "metallb.configure.job" -}}
+{{- $root := first . }}
+{{- $me := list $root "configure" }}
+{{- $pod := include "metallb.configure.pod" . }}
+{{- $hash := print (include "metallb.configuration" $root) $pod | sha256sum | trunc 8 -}}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  # kubectl apply knows no hooks and cannot change a Job, so each change gets another name.
+  name: {{ include "metallb.component.fullname" $me | trunc 50 | trimSuffix "-" }}-{{ $hash }}
+  namespace: {{ $root.Release.Namespace }}
+  labels:
+    {{- include "metallb.component.labels" $me | nindent 4 }}
+    {{- with $root.Values.controller.labels }}
+    {{- include "metallb.texts" . | nindent 4 }}
+    {{- end }}
+    metallb.io/job: configure
+  annotations:
+    helm.sh/hook: {{ last . | ternary "post-rollback" "post-install,post-upgrade" }}
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed,hook-succeeded
+spec:
+  # The program itself repeats what may succeed later.
+  backoffLimit: 0
+  # A Job whose Pod never starts, as with a wrong image, must end too.
+  activeDeadlineSeconds: 900
+  ttlSecondsAfterFinished: 3600
+  template: {{- $pod | nindent 4 }}
 {{- end }}
 
 {{/* The Pod of the Job. It runs where the controller may, with its image. */}}
 {{- define "metallb.configure.pod" -}}
+{{- $isRollback := last . }}
+{{- with first . }}
 {{- $me := list . "configure" }}
 {{- $controller := .Values.controller -}}
 metadata:
-  labels: {{- include "metallb.component.selector" $me | nindent 4 }}
+  labels:
+    {{- include "metallb.component.selector" $me | nindent 4 }}
+    {{- with $controller.labels }}
+    {{- include "metallb.texts" . | nindent 4 }}
+    {{- end }}
   {{- with $controller.podAnnotations }}
   annotations: {{- include "metallb.texts" . | nindent 4 }}
   {{- end }}
@@ -66,11 +103,17 @@ spec:
         - --namespace={{ .Release.Namespace }}
         - --bgp-type={{ include "metallb.bgpType" . | default "native" }}
         - --strict-native={{ dig "flags" "strict-native" false $controller }}
-        - --keep={{ .Values.crds.keep | default false }}
+        - --ignore-exclude-lb={{ dig "flags" "ignore-exclude-lb" (.Values.speaker.ignoreExcludeLB | default false) .Values.speaker }}
+        {{- if $isRollback }}
+        - --rollback
+        {{- else if .Values.acceptLoss }}
+        - {{ print "--accept-loss=" .Values.acceptLoss | quote }}
+        {{- end }}
       terminationMessagePolicy: FallbackToLogsOnError
       resources: {{ toJson $controller.resources }}
       securityContext:
         allowPrivilegeEscalation: false
         capabilities: { drop: [ALL] }
         readOnlyRootFilesystem: true
+{{- end }}
 {{- end }}

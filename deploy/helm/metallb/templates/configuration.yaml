@@ -1,10 +1,10 @@
-{{- if include "metallb.configure.needed" . }}
 {{- $me := list . "configure" }}
 {{- $name := include "metallb.component.fullname" $me }}
 {{- $labels := include "metallb.component.labels" $me }}
 {{- $objects := include "metallb.configuration" . }}
-{{- $pod := include "metallb.configure.pod" . }}
+{{- $former := include "metallb.configuration.former" . }}
 # Helm cannot create pools and peers itself before their CRDs and the webhook exist. The Job reads them here. Peers may have passwords.
+# It also exists without entries: it owns the objects that release 0.4.0 made, and Kubernetes would delete them with it.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -13,27 +13,15 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 data:
   objects: {{ b64enc $objects }}
+{{- if or (ne $objects "[]") (ne ($former | default "[]") "[]") }}
+{{- if $former }}
+  former: {{ b64enc $former }}
+{{- /* The output of helm template lacks this Job for rollbacks, because kubectl apply would run it too. */}}
 ---
-apiVersion: batch/v1
-kind: Job
-metadata:
-  # kubectl apply knows no hooks and cannot change a Job, so each change gets another name.
-  name: {{ $name | trunc 50 | trimSuffix "-" }}-{{ print $objects $pod | sha256sum | trunc 8 }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- $labels | nindent 4 }}
-    metallb.io/job: configure
-  annotations:
-    helm.sh/hook: post-install,post-upgrade,post-rollback
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    helm.sh/hook-output-log-policy: hook-failed
-spec:
-  # The program itself repeats what may succeed later.
-  backoffLimit: 0
-  # A Job whose Pod never starts, as with a wrong image, must end too.
-  activeDeadlineSeconds: 900
-  ttlSecondsAfterFinished: 3600
-  template: {{- $pod | nindent 4 }}
+{{ include "metallb.configure.job" (list . true) }}
+{{- end }}
+---
+{{ include "metallb.configure.job" (list . false) }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -49,7 +37,8 @@ metadata:
   name: {{ $name }}
   labels: {{- $labels | nindent 4 }}
 rules:
-  - { apiGroups: [''], resources: [nodes, services], verbs: [list] }
+  - { apiGroups: [''], resources: [namespaces, nodes, services], verbs: [list] }
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -58,7 +47,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 rules:
-  - { apiGroups: [''], resources: [secrets], resourceNames: [metallb-helm-configuration], verbs: [get] }
+  - { apiGroups: [''], resources: [secrets], resourceNames: [metallb-helm-configuration], verbs: [get, patch] }
   - { apiGroups: [batch], resources: [jobs], verbs: [list, patch] }
   - apiGroups: [metallb.io]
     resources: [ipaddresspools, l2advertisements, bgpadvertisements, bgppeers, bfdprofiles, communities]

@@ -5,7 +5,7 @@ import type { Handler } from './review.ts'
 
 export { ENDPOINTS } from './endpoints.ts'
 export type { PoolUsers } from './pool-deletion.ts'
-export type { Handler } from './review.ts'
+export { type Handler, isJson } from './review.ts'
 export { poolSequence, sequenceFor } from './sequences.ts'
 export { refusalsOf } from './validate.ts'
 

@@ -1,0 +1,48 @@
+/** What a Service would lose, and how the user consents to it. */
+import { fnv1aOfText } from '../../core/fnv.ts'
+import { managedFieldsOf } from '../../core/managed-fields.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { FIELD_MANAGER } from './change.ts'
+import { type Edit, formatEdit } from './edits.ts'
+
+export interface Loss {
+  /** `namespace/name`. */
+  readonly service: string
+  readonly address: string
+  readonly what: 'address' | 'announcement'
+}
+
+/** What Services would lose if this became the whole configuration. */
+export type FindLosses = (configuration: readonly KubeObject[]) => Loss[]
+
+export function formatLoss({ service, address, what }: Loss): string {
+  return `Service ${service} would lose ${what === 'address' ? 'its address' : 'the last announcement of'} ${address}`
+}
+
+/** It depends on the versions of the objects, so a code that stays in reused values never matches again. */
+export function consentCode(edits: readonly Edit[], losses: readonly Loss[]): string {
+  const versions = edits.map(({ before }) => before && versionOf(before))
+  const text = JSON.stringify([versions, edits.map(formatEdit), losses.map(formatLoss)])
+  // The word keeps YAML from reading a number.
+  return `change-${fnv1aOfText(text).toString(16)}`
+}
+
+/** The resourceVersion would also change with the status. The generation alone would miss a change of labels. */
+function versionOf(object: KubeObject): string {
+  const appliedAt = managedFieldsOf(object).find(({ manager }) => manager === FIELD_MANAGER)?.time
+  return [object.metadata.uid, object.metadata.generation, appliedAt].join()
+}
+
+export class LossRefused extends Error {
+  constructor(edits: readonly Edit[], losses: readonly Loss[]) {
+    const lines = [
+      ...losses.map(loss => `${formatLoss(loss)}.`),
+      'That is because the values would:',
+      ...edits.map(edit => `- ${formatEdit(edit)}`),
+      'If you do not want that, keep the old entries and ranges: a list replaces the former one, ' +
+        'and helm upgrade needs --reset-then-reuse-values.',
+      `If you do, repeat the command with --set acceptLoss=${consentCode(edits, losses)}`,
+    ]
+    super(lines.join('\n'))
+  }
+}

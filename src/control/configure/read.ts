@@ -1,0 +1,55 @@
+/** Reads what the decision needs from the cluster, for the Job and for `npm run deploy`. */
+import {
+  type EndpointSliceResource,
+  endpointSlices,
+  type NodeResource,
+  namespaces,
+  nodes,
+  type ParseOptions,
+  parseService,
+  type ServiceResource,
+  services,
+} from '../../api/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import { KINDS } from './change.ts'
+import type { Request } from './decide.ts'
+import type { FindLosses } from './loss.ts'
+
+export interface ClusterObjects {
+  readonly configuration: readonly KubeObject[]
+  readonly nodes: readonly NodeResource[]
+  readonly namespaces: readonly KubeObject[]
+  readonly services: readonly ServiceResource[]
+  readonly endpointSlices: readonly EndpointSliceResource[]
+}
+
+export interface Settings {
+  readonly namespace: string
+  readonly parse: ParseOptions
+  readonly consent: string
+  lossFinder(cluster: ClusterObjects): FindLosses
+}
+
+export type Entries = Pick<Request, 'wanted' | 'former'>
+
+export async function readRequest(kube: Pick<KubeApi, 'list'>, settings: Settings, entries: Entries): Promise<Request> {
+  const { namespace, parse, consent, lossFinder } = settings
+  const lists = await Promise.all(KINDS.map(type => kube.list(type, { namespace })))
+  const cluster: ClusterObjects = {
+    configuration: lists.flat(),
+    nodes: await kube.list(nodes),
+    namespaces: await kube.list(namespaces),
+    services: await kube.list(services),
+    endpointSlices: await kube.list(endpointSlices),
+  }
+  return {
+    ...entries,
+    stored: cluster.configuration,
+    nodes: cluster.nodes,
+    services: cluster.services.map(service => parseService(service)),
+    parse,
+    consent,
+    findLosses: lossFinder(cluster),
+  }
+}
