@@ -7,7 +7,8 @@ import { test } from 'node:test'
 import { EXCLUDE_LABEL } from '../../src/core/service.ts'
 import { checkCluster, type Facts, refuseOtherInstallation } from '../../tools/deploy/checks.ts'
 import type { Node } from '../../tools/deploy/cluster.ts'
-import { defaultArgs } from '../../tools/deploy/helm.ts'
+import { defaultArgs, type Values } from '../../tools/deploy/helm.ts'
+import { releaseAt } from '../../tools/deploy/installed.ts'
 import { parseOptions } from '../../tools/deploy/options.ts'
 import { exec, shellLine } from '../../tools/deploy/programs.ts'
 import { pullSecretArgs, pullSecretFor } from '../../tools/deploy/pull-secret.ts'
@@ -83,9 +84,24 @@ test('it upgrades only its own installation', () => {
     pods: [{ metadata: { name: 'one', labels: { app, component: 'controller' } } }],
   })
   assert.throws(() => refuseOtherInstallation(withPod('metallb'), undefined), /Pod .*install\.md/)
-  assert.throws(() => refuseOtherInstallation(HEALTHY, {}), /Helm release/)
+  assert.throws(() => refuseOtherInstallation(HEALTHY, { values: {}, images: undefined }), /Helm release/)
   refuseOtherInstallation(withPod('ingress'), undefined)
-  refuseOtherInstallation(withPod('metallb'), { controller: { image: { tag: '0.3.0-deploy.0123abc' } } })
+  refuseOtherInstallation(withPod('metallb'), { values: {}, images: { registry: undefined, tag: 'any' } })
+})
+
+test('a release stays its own when an upgrade drops the values, but not with other images or another chart', async () => {
+  const tag = '0.3.0-deploy.0123abc'
+  const own = { controller: { image: { repository: 'example.com/controller', tag } } }
+  const after = (values: Values, chart = 'metallb-0.3.0') => {
+    const current = { revision: 2, status: 'deployed', chart }
+    const history = [{ revision: 1, status: 'superseded', chart: 'metallb-0.3.0' }, current]
+    return releaseAt(current, history, async revision => (revision === 1 ? own : values))
+  }
+  const images = { registry: 'example.com', tag }
+  assert.deepEqual(await after(own), { values: own, images })
+  assert.deepEqual(await after({}), { values: {}, images, droppedRevision: 1 })
+  assert.equal((await after({ controller: { image: { repository: 'example.org/mine' } } })).images, undefined)
+  assert.equal((await after({}, 'metallb-0.15.2')).images, undefined)
 })
 
 test("its own values do not replace the user's", () => {

@@ -8,7 +8,7 @@ import { check } from '../../src/inspect/validate/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
 import { type ClusterState, NAMESPACE } from './cluster.ts'
 import { RELEASE, type Values } from './helm.ts'
-import { deployedImages } from './images.ts'
+import type { Installed } from './installed.ts'
 
 export interface Finding {
   /** An error stops the command. */
@@ -32,8 +32,8 @@ export const warning = (message: string): Finding => ({ severity: 'warning', mes
 const USUAL_PREFIX_LENGTH = { ipv4: 24, ipv6: 64 }
 
 /** A switch has choices that this command must not make, such as the BGP mode. */
-export function refuseOtherInstallation({ pods }: ClusterState, installed: Values | undefined): void {
-  if (deployedImages(installed) !== undefined) return
+export function refuseOtherInstallation({ pods }: ClusterState, installed: Installed | undefined): void {
+  if (installed?.images !== undefined) return
   const pod = [...podsOf('controller', pods), ...podsOf('speaker', pods)].find(
     ({ metadata: { labels = {}, deletionTimestamp } }) =>
       deletionTimestamp === undefined && [labels.app, labels['app.kubernetes.io/name']].includes('metallb'),
@@ -44,6 +44,16 @@ export function refuseOtherInstallation({ pods }: ClusterState, installed: Value
     `MetalLB is already installed (${found}), and not by this command. ` +
       'docs/guide/install.md says how to switch from upstream or to upgrade, while Services keep their addresses.',
   )
+}
+
+export function checkRelease(installed: Installed | undefined): Finding[] {
+  if (installed?.droppedRevision === undefined) return []
+  const command = `helm get values ${RELEASE} -n ${NAMESPACE} --revision ${installed.droppedRevision} -o yaml`
+  return [
+    warning(
+      `a helm upgrade has dropped the values of the last run. To restore them, give this output to -f: ${command}`,
+    ),
+  ]
 }
 
 export function checkCluster(facts: Facts): Finding[] {

@@ -1,7 +1,8 @@
 /** The cluster that was current at the start. Every command names it, because the user may switch during the build. */
 import { parse } from 'yaml'
 import type { NodeResource, PodResource, ServiceResource } from '../../src/api/index.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject, ResourceType } from '../../src/core/object.ts'
+import type { ListOptions } from '../../src/ports/index.ts'
 import { type ExecOptions, exec } from './programs.ts'
 
 export const NAMESPACE = 'metallb-system'
@@ -63,6 +64,20 @@ export class Cluster {
       this.#list<ConfigMap>('configmaps', '--namespace=kube-system', '--field-selector=metadata.name=kube-proxy'),
     ])
     return { nodes, pods, services, kubeProxy: parse(proxy?.data?.['config.conf'] ?? '') ?? undefined }
+  }
+
+  /** As the Job sees them. Before the first installation, MetalLB's kinds have no CRD and so no objects. */
+  list<T extends KubeObject>(
+    { plural, version, group }: ResourceType<T>,
+    { namespace }: ListOptions = {},
+  ): Promise<T[]> {
+    const scope = namespace === undefined ? '--all-namespaces' : `--namespace=${namespace}`
+    return this.#list<T>(group ? `${plural}.${version}.${group}` : plural, scope, '--show-managed-fields').catch(
+      error => {
+        if (!/doesn't have a resource type|\(NotFound\)/.test(error.message)) throw error
+        return []
+      },
+    )
   }
 
   async #list<T>(...args: string[]): Promise<T[]> {

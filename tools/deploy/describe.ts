@@ -1,4 +1,5 @@
 /** The plan as the user sees it before the question. Objects and privileges are read from the rendered chart. */
+import { formatEdit } from '../../src/control/configure/index.ts'
 import type { KubeObject } from '../../src/core/object.ts'
 import { architecturesOf, NAMESPACE } from './cluster.ts'
 import { RELEASE } from './helm.ts'
@@ -12,7 +13,7 @@ interface PodSpec {
 }
 
 interface Rendered extends KubeObject {
-  spec?: { addresses?: string[]; template?: { spec: PodSpec } }
+  spec?: { template?: { spec: PodSpec } }
   rules?: { resources?: string[]; verbs: string[] }[]
 }
 
@@ -33,11 +34,11 @@ export function describePlan(plan: Plan): string {
   lines.push(
     `- ${plan.installedTag ? 'upgrade' : 'install'} the Helm release ${RELEASE}, with CRDs, a webhook, Roles and`,
   )
-  for (const object of plan.configuration as Rendered[]) lines.push(lineOf(object, object.spec?.addresses ?? []))
   for (const object of plan.objects as Rendered[]) {
     if (object.spec?.template) lines.push(lineOf(object, podPrivileges(object.spec.template.spec)))
     if (object.kind === 'ClusterRole') lines.push(lineOf(object, [permissions(object)]))
   }
+  for (const edit of plan.decision.edits) lines.push(`- ${formatEdit(edit)}`)
   return lines.join('\n')
 }
 

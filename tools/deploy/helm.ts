@@ -2,7 +2,7 @@
 import { parse, parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../src/core/object.ts'
 import { type Cluster, NAMESPACE } from './cluster.ts'
-import { exec, shellLine } from './programs.ts'
+import { exec } from './programs.ts'
 
 export const RELEASE = 'metallb'
 const CHART = 'deploy/helm/metallb'
@@ -22,37 +22,19 @@ export interface Values {
   }
 }
 
-/** The values that an upgrade would reuse. Undefined if there is no release. */
-export async function installedValues(cluster: Cluster): Promise<Values | undefined> {
-  const query = async (...args: string[]) => JSON.parse(await exec(cluster.helmCommand([...args, '--output=json'])))
-  const history: { revision: number; status: string }[] = await query('history', RELEASE).catch(error => {
-    if (!error.message.includes('release: not found')) throw error
-    return []
-  })
-  const last = history.at(-1)
-  if (last === undefined || last.status === 'uninstalled') return undefined
-  const deployed = history.findLast(({ status }) => status === 'deployed')
-  if (last.status.startsWith('pending')) {
-    const remedy = deployed ? ['rollback', RELEASE, String(deployed.revision)] : ['uninstall', RELEASE]
-    const line = shellLine(cluster.helmCommand(remedy))
-    throw new Error(`the release is locked (${last.status}). If no other Helm is running, first run: ${line}`)
-  }
-  return (await query('get', 'values', RELEASE, `--revision=${(deployed ?? last).revision}`)) ?? {}
-}
-
 export async function mergeValues(installed: Values, args: readonly string[]): Promise<Values> {
   return parse(await template('tools/deploy/print-values', installed, args)).values
 }
 
-/** Rejects if the chart refuses a value. */
-export async function renderChart(installed: Values, args: readonly string[]): Promise<KubeObject[]> {
-  return parseAllDocuments(await template(CHART, installed, args)).flatMap(document => document.toJS() ?? [])
-}
-
-/** The pools, advertisements and peers, which the chart keeps in a Secret for its Job. */
-export function configurationIn(objects: readonly (KubeObject & { data?: { objects?: string } })[]): KubeObject[] {
-  const encoded = objects.find(({ metadata }) => metadata.name === 'metallb-helm-configuration')?.data?.objects
-  return encoded === undefined ? [] : JSON.parse(Buffer.from(encoded, 'base64').toString())
+/** The chart sees the cluster, as it does in the upgrade. Rejects if it refuses a value. */
+export async function renderChart(
+  cluster: Cluster,
+  installed: Values | undefined,
+  args: readonly string[],
+): Promise<KubeObject[]> {
+  const flags = ['--dry-run=server', '--kube-context', cluster.context, `--is-upgrade=${installed !== undefined}`]
+  const text = await template(CHART, installed ?? {}, [...flags, ...args])
+  return parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
 }
 
 function template(chart: string, values: Values, args: readonly string[]): Promise<string> {

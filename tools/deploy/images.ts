@@ -22,8 +22,8 @@ export interface DeployedImages {
 }
 
 /** Undefined unless this command has set the images of the release. */
-export function deployedImages(installed: Values | undefined): DeployedImages | undefined {
-  const { repository = '', tag = '' } = installed?.controller?.image ?? {}
+export function deployedImages(values: Values): DeployedImages | undefined {
+  const { repository = '', tag = '' } = values.controller?.image ?? {}
   if (!/-deploy\.[0-9a-f]+$/.test(tag)) return undefined
   const registry = posix.dirname(repository)
   return { registry: registry === NO_REGISTRY ? undefined : registry, tag }

@@ -28,7 +28,7 @@ export async function exec([program = '', ...args]: readonly string[], options: 
 }
 
 const PROGRAMS = {
-  kubectl: { args: ['version', '--client'], oldest: '1.20', page: 'https://kubernetes.io/docs/tasks/tools/' },
+  kubectl: { args: ['version', '--client'], oldest: '1.21', page: 'https://kubernetes.io/docs/tasks/tools/' },
   helm: { args: ['version'], oldest: '3.14', page: 'https://helm.sh/docs/intro/install/' },
   skopeo: { args: ['--version'], oldest: '1.6', page: 'https://github.com/containers/skopeo' },
 }

@@ -1,0 +1,57 @@
+/** Reads the release that the cluster has from Helm's history. */
+import { VERSION } from '../manifests/version.ts'
+import type { Cluster } from './cluster.ts'
+import { RELEASE, type Values } from './helm.ts'
+import { type DeployedImages, deployedImages } from './images.ts'
+import { exec, shellLine } from './programs.ts'
+
+interface Revision {
+  readonly revision: number
+  readonly status: string
+  /** Its name and version. */
+  readonly chart: string
+}
+
+export interface Installed {
+  /** The values that an upgrade would reuse. */
+  readonly values: Values
+  /** Those of this command's last run. Undefined if the release is not its own. */
+  readonly images: DeployedImages | undefined
+  /** The revision with the values of that run, if a later `helm upgrade` has dropped them. */
+  readonly droppedRevision?: number
+}
+
+/** Undefined if there is no release. */
+export async function installedRelease(cluster: Cluster): Promise<Installed | undefined> {
+  const query = async (...args: string[]) => JSON.parse(await exec(cluster.helmCommand([...args, '--output=json'])))
+  const history: Revision[] = await query('history', RELEASE).catch(error => {
+    if (!error.message.includes('release: not found')) throw error
+    return []
+  })
+  const last = history.at(-1)
+  if (last === undefined || last.status === 'uninstalled') return undefined
+  const deployed = history.findLast(({ status }) => status === 'deployed')
+  if (last.status.startsWith('pending')) {
+    const remedy = deployed ? ['rollback', RELEASE, String(deployed.revision)] : ['uninstall', RELEASE]
+    const line = shellLine(cluster.helmCommand(remedy))
+    throw new Error(`the release is locked (${last.status}). If no other Helm is running, first run: ${line}`)
+  }
+  const valuesOf = async (revision: number) => (await query('get', 'values', RELEASE, `--revision=${revision}`)) ?? {}
+  return releaseAt(deployed ?? last, history, valuesOf)
+}
+
+/** The release stays this command's own until the user gives it other images, or a chart of another origin. */
+export async function releaseAt(
+  current: Revision,
+  history: readonly Revision[],
+  valuesOf: (revision: number) => Promise<Values>,
+): Promise<Installed> {
+  const values = await valuesOf(current.revision)
+  if (values.controller?.image?.repository) return { values, images: deployedImages(values) }
+  for (const { revision, chart } of history.toReversed()) {
+    const images = deployedImages(await valuesOf(revision))
+    const isOurChart = [chart, `metallb-${VERSION}`].includes(current.chart)
+    if (images && isOurChart) return { values, images, droppedRevision: revision }
+  }
+  return { values, images: undefined }
+}
