@@ -33,6 +33,8 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'files', nodes: 1, proxy: 'nftables', scenarios: ['sequences', 'files'] },
   { name: 'deploy', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy'] },
   { name: 'deploy-one', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-registry'] },
+  { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
+  { name: 'second-day', nodes: 1, proxy: 'nftables', scenarios: ['second-day'] },
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },
   { name: 'oldest-deploy', nodes: 3, ...OLDEST, images: 'none', scenarios: ['deploy'] },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },

@@ -4,11 +4,25 @@ import { spawn } from 'node:child_process'
 import { text } from 'node:stream/consumers'
 import type { TestContext } from 'node:test'
 import { type Output, run } from '../../src/lab/index.ts'
+import { IMPORT_IMAGE } from '../../tools/deploy/import.ts'
 import { globalObjects, NAMESPACE, shell } from '../framework/kubernetes/cluster.ts'
 import { commandsOf } from '../framework/kubernetes/installation.ts'
+import { type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
+import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
+import { CONTAINER_PACKAGES } from '../framework/programs.ts'
 import { until } from '../framework/until.ts'
 
 const DEPLOY = ['npm', 'run', '--silent', 'deploy', '--']
+
+export const images = (node: Machine, ...args: string[]) => node.must(['ctr', '--namespace=k8s.io', 'images', ...args])
+
+/** A real node pulls busybox, and has ctr in its PATH. */
+export async function prepareNodes(): Promise<void> {
+  await onAllMachines(async node => {
+    await images(node, 'tag', '--force', BUSYBOX_IMAGE, IMPORT_IMAGE)
+    await node.must(['mount', '--bind', `${CONTAINER_PACKAGES}/usr/bin`, '/usr/local/sbin'])
+  })
+}
 
 export function deploy(...args: string[]): Promise<Output> {
   return run([...DEPLOY, ...args], { timeoutMs: 900_000 })

@@ -2,35 +2,35 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { SERVICE_RANGE } from '../../src/lab/index.ts'
-import { IMPORT_IMAGE, IMPORT_SELECTOR } from '../../tools/deploy/import.ts'
+import { IMPORT_SELECTOR } from '../../tools/deploy/import.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { addressesOf, apply, client, globalObjects, kubectl, owner, reach } from '../framework/kubernetes/cluster.ts'
 import { faults } from '../framework/kubernetes/faults.ts'
-import { type Machine, machine, onAllMachines } from '../framework/kubernetes/machine.ts'
+import { machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
-import { CONTAINER_PACKAGES } from '../framework/programs.ts'
 import { noneBreaks, OpenConnections } from '../framework/traffic/connections/index.ts'
 import { NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
 import { ECHO_CONTAINER, serviceYaml, webServers, workloadYaml } from '../framework/workloads/index.ts'
-import { deploy, interruptDeploy, mustDeploy, releaseValues, removeAsGuideSays } from './deploy-command.ts'
+import {
+  deploy,
+  images,
+  interruptDeploy,
+  mustDeploy,
+  prepareNodes,
+  releaseValues,
+  removeAsGuideSays,
+} from './deploy-command.ts'
 
 const ADDRESSES = ['--addresses', SERVICE_RANGE]
 /** With a dead Pod in use, so many connections in a row do not succeed. */
 const QUIET_MS = 4000
 
-const images = (node: Machine, ...args: string[]) => node.must(['ctr', '--namespace=k8s.io', 'images', ...args])
 const importPods = () => kubectl('get', 'pods', IMPORT_SELECTOR, '--output=name')
 
 describe('npm run deploy', () => {
-  // A real node pulls busybox, and has ctr in its PATH.
-  before(() =>
-    onAllMachines(async node => {
-      await images(node, 'tag', '--force', BUSYBOX_IMAGE, IMPORT_IMAGE)
-      await node.must(['mount', '--bind', `${CONTAINER_PACKAGES}/usr/bin`, '/usr/local/sbin'])
-    }),
-  )
+  before(prepareNodes)
 
   test('it shows the plan, and changes nothing in a dry run or without an answer', async () => {
     const { code, stdout, stderr } = await deploy(...ADDRESSES, '--dry-run', '--yes')

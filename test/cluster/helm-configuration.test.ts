@@ -96,12 +96,18 @@ async function versions(): Promise<Record<string, string>> {
 const names = async () => Object.keys(await versions()).sort()
 const defaultPool = () => kube.get(ipAddressPools, { namespace, name: 'default' })
 
-async function isRefused({ deploy }: Installer, values: Values, message: RegExp): Promise<void> {
+async function isRefused({ deploy }: Installer, values: Values, message: RegExp): Promise<string> {
   const running = await versions()
   const { code, stdout, stderr } = await deploy(values)
   assert.notEqual(code, 0)
   assert.match(stdout + stderr, message)
   assert.deepEqual(await versions(), running)
+  return stdout + stderr
+}
+
+async function needsConsent(installer: Installer, values: Values): Promise<void> {
+  const refusal = await isRefused(installer, values, /Service default\/web would lose its address/)
+  await succeeds(installer.deploy({ ...values, acceptLoss: /acceptLoss=([\w-]+)/.exec(refusal)![1] }))
 }
 
 function commonTests(installer: Installer): void {
@@ -118,12 +124,13 @@ function commonTests(installer: Installer): void {
     await reach((await addressesOf('web'))[0]!)
   })
 
-  test('a wrong value fails with its reason, and changes nothing', () =>
-    isRefused(
+  test('a wrong value fails with its reason, and changes nothing', async () => {
+    await isRefused(
       installer,
       { addresses: ['192.168.10.209-192.168.10.200'] },
       /default spec\.addresses\[0\]: .* is after the end IP/,
-    ))
+    )
+  })
 
   test("upgrade and rollback change the pool in place, follow the entries, and leave others' objects", async () => {
     await apply(poolYaml('foreign', '203.0.113.0/24', 'autoAssign: false'))
@@ -143,9 +150,9 @@ describe('configuration in values, with Helm 4', () => {
   const helm = helmOf(HELM)
   commonTests(helm)
 
-  test('a change of an immutable field stops the other changes too', () => {
+  test('a change of an immutable field stops the other changes too', async () => {
     const configuration = { bgpPeers: { router: { spec: { enableGracefulRestart: true } } } }
-    return isRefused(helm, merged(ALL_KINDS, { addresses: [WIDER], configuration }), /enableGracefulRestart/i)
+    await isRefused(helm, merged(ALL_KINDS, { addresses: [WIDER], configuration }), /enableGracefulRestart/i)
   })
 
   test('a Service keeps its address when its pool is renamed', async () => {
@@ -157,9 +164,9 @@ describe('configuration in values, with Helm 4', () => {
     assert.deepEqual(await addressesOf('web'), held)
   })
 
-  test('the last entries go too', async () => {
-    await succeeds(helm.deploy({}))
-    await until(async () => (await names()).join() === FOREIGN, 'the objects to go')
+  test('the last entries go too, with consent', async () => {
+    await needsConsent(helm, {})
+    assert.deepEqual(await names(), [FOREIGN])
   })
 })
 
@@ -174,11 +181,14 @@ describe('configuration in values, with Helm 3', () => {
     await succeeds(helm.uninstall())
     await succeeds(helm.deploy({ crds, addresses: [RANGE] }))
     assert.deepEqual(await versions(), kept)
-    await succeeds(helm.deploy({ crds }))
+    await needsConsent(helm, { crds })
     assert.deepEqual(await names(), [FOREIGN])
   })
 })
 
 describe('configuration in values, with helm template', () => {
-  commonTests({ deploy: applyTemplate, rollBack: () => applyTemplate(ALL_KINDS) })
+  const installer = { deploy: applyTemplate, rollBack: () => applyTemplate(ALL_KINDS) }
+  commonTests(installer)
+
+  test('another range needs consent', () => needsConsent(installer, { addresses: ['192.168.10.230/32'] }))
 })

@@ -30,6 +30,7 @@ import { CLUSTERS, type TestCluster } from './clusters.ts'
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   releases: RELEASES,
   'helm-upgrade': [LAST_RELEASE],
+  'second-day': [releaseAt('669e073f')],
   'last-address': [releaseAt('cf5a8bad')],
   'service-records': [releaseAt('6a136a20')],
   'shared-address': [releaseAt('6a136a20')],

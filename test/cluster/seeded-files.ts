@@ -44,7 +44,7 @@ export function competingObjects(seed: number): KubeObject[] {
   return [SMALL_POOL, ...services]
 }
 
-function pickerOf(seed: number): Pick {
+export function pickerOf(seed: number): Pick {
   const random = new FakeRandom(seed)
   return (...choices) => choices[Math.floor(random.next() * choices.length)]!
 }

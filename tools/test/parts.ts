@@ -21,6 +21,7 @@ const TABLE: readonly Row[] = [
   ['seeds/missing-secret', 'ci', 1.3, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
   ['seeds/stopped-node', 'ci', 1.1, 'robustness --seed 8477 --minutes 0.5'],
   ['cluster/main', 'ci', 4.6, 'cluster --cluster main'],
+  ['cluster/deploy-twice', 'ci', 1.5, 'cluster --cluster deploy-twice'],
 
   ['extended', 'release', 10.3, 'extended'],
   ['debian/12', 'release', 14.3, 'debian bookworm'],
@@ -86,6 +87,7 @@ const TABLE: readonly Row[] = [
   ['cluster/diagnose', 'release', 27.4, 'cluster --cluster diagnose'],
   ['cluster/values', 'release', 4.8, 'cluster --cluster values'],
   ['cluster/versions', 'release', 12, 'cluster --cluster versions'],
+  ['cluster/second-day', 'release', 11, 'cluster --cluster second-day'],
   ['cluster/upstream', 'release', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'release', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'release', 2.9, 'cluster --cluster rollout'],
