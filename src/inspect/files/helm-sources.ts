@@ -1,5 +1,6 @@
 /** Finds the chart's values: in a values file, in the objects of Flux, Argo CD and k3s, and in the rendered chart. */
 import { decodeBase64Text } from '../../api/index.ts'
+import { SECRET } from '../../control/configure/change.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import type { Parsed, Placed } from './documents.ts'
 import { configurationOf, fieldsOf, type HelmConfiguration, SECTIONS } from './helm-values.ts'
@@ -22,7 +23,6 @@ const RELEASES = new Map<string, (object: Placed) => Release[]>([
 
 const OUR_CHART = /(^|\/)metallb(-ts|-chart|-\d.*\.tgz)?\/?$/
 const OUR_VALUES = ['addresses', 'configuration', 'highAvailability', 'speaker', 'frrk8s', ...Object.keys(SECTIONS)]
-const CONFIGURATION_SECRET = 'metallb-helm-configuration'
 const CERTIFICATE_SECRETS = ['metallb-webhook-cert', 'frr-k8s-webhook-server-cert']
 
 /** Whether a file of a directory is worth parsing although it has no Kubernetes object. */
@@ -68,7 +68,7 @@ function inSecret(secret: Parsed): HelmConfiguration[] | undefined {
   const name = String(fieldAt(secret, 'metadata.name').value)
   // With any Secret among the files, a peer's Secret that they leave out would count as missing.
   if (CERTIFICATE_SECRETS.includes(name)) return []
-  if (name !== CONFIGURATION_SECRET) return undefined
+  if (name !== SECRET) return undefined
   const text = decodeBase64Text(String(fieldAt(secret, 'data.objects').value))
   const list = secret.parseField('data.objects', text ?? '')
   if (!Array.isArray(list?.value)) {
