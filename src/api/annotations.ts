@@ -301,7 +301,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     on: 'pools, advertisements, peers, BFD profiles and communities',
     type: 'label',
     value: 'its own name',
-    help: "The object belongs to the chart's values, and is deleted when they have no entry for it and no Service needs it.",
+    help: "The object belongs to the chart's values. Without an entry it is deleted, unless a Service needs it.",
     guide: 'helm-configuration.md#changing-and-removing-entries',
   },
   {

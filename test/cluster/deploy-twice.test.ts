@@ -1,4 +1,4 @@
-/** `npm run deploy` runs again after an administrator has edited its pool. It has one node, to be short enough for CI. */
+/** `npm run deploy` runs again after an administrator has edited its pool. One node keeps it short enough for CI. */
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { addressesOf, apply, kubectl, NAMESPACE, reach, shell } from '../framework/kubernetes/cluster.ts'

@@ -89,7 +89,7 @@ test('it upgrades only its own installation', () => {
   refuseOtherInstallation(withPod('metallb'), { values: {}, images: { registry: undefined, tag: 'any' } })
 })
 
-test('a release stays its own when an upgrade drops the values, but not with other images or another chart', async () => {
+test('a release stays its own without its values, but not with other images or another chart', async () => {
   const tag = '0.3.0-deploy.0123abc'
   const own = { controller: { image: { repository: 'example.com/controller', tag } } }
   const after = (values: Values, chart = 'metallb-0.3.0') => {

@@ -5,7 +5,7 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { DHCP_INTERFACE_ANNOTATION } from '../../api/index.ts'
 import { decide, formatEdit, readRequest, type Settings, warningsOf } from '../../control/configure/index.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { lossFinder } from '../../inspect/plan/index.ts'
+import { lossFinder } from '../../inspect/plan/losses.ts'
 import { locate } from '../../inspect/source/index.ts'
 import { node, object, peer, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
 

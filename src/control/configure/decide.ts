@@ -1,4 +1,4 @@
-/** The rule: no run takes an address or its last announcement from a Service, unless the user consents to that change. */
+/** The rule: no run takes an address or its last announcement from a Service, unless the user consents. */
 import type { KubeObject } from '../../core/object.ts'
 import { shortList } from '../../core/words.ts'
 import { type Change, nameOf, withEntryLabel } from './change.ts'
