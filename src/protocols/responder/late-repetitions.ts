@@ -7,7 +7,7 @@ import type { Due } from './gratuitous-schedule.ts'
 /** The main thread asks at this interval. */
 export const REPETITION_INTERVAL_MS = 1000
 /** If the main thread stops asking, it has doubts or stands still, and all that waits is dropped. */
-const REQUEST_VALID_MS = 1.5 * REPETITION_INTERVAL_MS
+const REQUEST_VALID_INTERVALS = 1.5
 
 export class LateRepetitions<K> {
   readonly #link: number
@@ -32,7 +32,7 @@ export class LateRepetitions<K> {
   /** Also without addresses, it keeps those that wait. */
   request(keys: readonly K[], nowMs: number): void {
     this.#dropIfExpired(nowMs)
-    this.#validUntilMs = nowMs + REQUEST_VALID_MS
+    this.#validUntilMs = nowMs + REQUEST_VALID_INTERVALS * REPETITION_INTERVAL_MS
     for (const key of keys) this.#nextRound.add(key)
   }
 

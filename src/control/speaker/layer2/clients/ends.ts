@@ -41,6 +41,12 @@ const RULES: readonly Rule[] = [
       end('successorChanged', 'that node is no longer the best replacement for this one'),
   },
   {
+    // That speaker does not see the Node object return, and gives an address up only when it hears a claim.
+    ends: ['deletion'],
+    when: (_event, _clients, { isAnotherIsolated }) =>
+      isAnotherIsolated() && end('speakerIsolated', 'another speaker has lost the API server'),
+  },
+  {
     ends: ['deletion'],
     when: (event, { addresses }) =>
       event.kind === 'successor elected' &&

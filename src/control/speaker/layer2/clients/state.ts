@@ -73,6 +73,8 @@ export interface Facts {
   readonly isWaking: boolean
   /** Why this speaker may have missed a change. */
   readonly staleness: Reason | undefined
+  /** Another speaker has lost the API server. */
+  readonly isAnotherIsolated: () => boolean
   /** How long clients may stay with a successor. */
   readonly successorLimitMs: number
 }

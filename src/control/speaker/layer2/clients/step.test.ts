@@ -4,7 +4,14 @@ import type { Mac } from '../../../../core/ip/index.ts'
 import { type Clients, type Event, type Facts, HERE } from './state.ts'
 import { step } from './step.ts'
 
-const FACTS: Facts = { nowMs: 1000, answers: true, isWaking: false, staleness: undefined, successorLimitMs: 60_000 }
+const FACTS: Facts = {
+  nowMs: 1000,
+  answers: true,
+  isWaking: false,
+  staleness: undefined,
+  isAnotherIsolated: () => false,
+  successorLimitMs: 60_000,
+}
 const STALE = { staleness: { code: 'apiServerLost', message: 'no API server' } } as const
 const STANDBY = { answers: false }
 
@@ -45,6 +52,13 @@ const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] =
   ['the Node is deleted', ELECTION, DELETED, 'deletion', STANDBY],
   ['the same with kept connections', ELECTION, DELETED, 'election', { ...STANDBY, successorLimitMs: 0 }],
   ['the same without the API server', ELECTION, DELETED, 'election', { ...STANDBY, ...STALE }],
+  [
+    'another speaker loses the API server',
+    DELETION,
+    TICK,
+    'takeover, speakerIsolated',
+    { isAnotherIsolated: () => true },
+  ],
   ['the successor stays', DELETION, ELECTED, 'deletion'],
   ['the successor changes', DELETION, { ...ELECTED, successor: 'c' }, 'takeover, successorChanged'],
   ['the address changes', DELETION, { ...ELECTED, addresses: '192.0.2.2' }, 'election, addressesChanged', STANDBY],

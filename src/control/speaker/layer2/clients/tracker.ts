@@ -5,6 +5,7 @@ import { Listeners, Subscriptions } from '../../../../core/listeners.ts'
 import { objectKey } from '../../../../core/object.ts'
 import type {
   AddressClaims,
+  ApiIsolation,
   FailureDetector,
   GratuitousRepetitions,
   Informer,
@@ -25,7 +26,7 @@ import { Ticker } from './ticker.ts'
 
 export interface TrackerOptions extends RepetitionOptions, ReportOptions {
   readonly responder: AddressClaims & GratuitousRepetitions & Pick<Layer2Responder, 'onPreviousOwnerLost'>
-  readonly membership: Members & FailureDetector & SpeakerLookup
+  readonly membership: Members & FailureDetector & SpeakerLookup & ApiIsolation
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain'>
   readonly services: Pick<Informer<ServiceResource>, 'subscribe'>
   readonly announcedServices: () => readonly string[]
@@ -125,13 +126,14 @@ export class ClientTracker implements Task {
 
   /** Returns whether the Service is to be announced again. */
   #step(service: string, event: Event, answers: boolean): boolean {
-    const { clock, lifecycle, successorLimitMs } = this.#options
+    const { clock, lifecycle, membership, successorLimitMs } = this.#options
     const before = this.of(service)
     const result = step(before, event, {
       nowMs: clock.monotonic(),
       answers,
       isWaking: this.wokeMs !== undefined,
       staleness: lifecycle.conduct.staleness,
+      isAnotherIsolated: () => Boolean(membership.isolated?.().size),
       successorLimitMs,
     })
     this.#set(service, result.clients)
