@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { Allocator, reconcileService, restoreAllocations } from '../src/core/allocator/index.ts'
 import { type Address, formatAddress } from '../src/core/ip/index.ts'
-import type { Service } from '../src/core/service.ts'
+import type { Service } from '../src/core/kubernetes/service.ts'
 import { poolOf } from '../src/testing/service-setup.ts'
 
 interface Row {

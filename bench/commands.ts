@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { table } from '../src/adapters/system/terminal.ts'
-import type { KubeObject } from '../src/core/object.ts'
+import type { KubeObject } from '../src/core/kubernetes/object.ts'
 import { locate } from '../src/inspect/source/index.ts'
 import { run } from '../src/lab/index.ts'
 import {

@@ -3,7 +3,7 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { systemClock } from '../src/adapters/system/clock.ts'
 import { sha256 } from '../src/adapters/system/hash.ts'
 import { table } from '../src/adapters/system/terminal.ts'
-import { DRAIN_LABEL } from '../src/core/service.ts'
+import { DRAIN_LABEL } from '../src/core/kubernetes/service.ts'
 import { previewSteps, runInSlices } from '../src/inspect/plan/index.ts'
 import { clusterOf } from '../src/inspect/source/index.ts'
 import {

@@ -12,8 +12,8 @@ responder-worker:
   - adapters/linux/threads
   - adapters/system
   - apps/speaker
-  - core
   - core/announcement
+  - core/collections
   - core/ip
   - ports
   - protocols/arp
@@ -64,12 +64,15 @@ controller:
   - control/shared/cluster-use
   - control/shared/config
   - control/shared/dead-nodes
-  - core
   - core/allocator
   - core/announcement
+  - core/collections
   - core/config
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/reasons
+  - core/text
   - ports
 speaker:
   - adapters/http
@@ -109,13 +112,16 @@ speaker:
   - control/speaker/probe
   - control/speaker/router-link
   - control/speaker/service-status
-  - core
   - core/allocator
   - core/announcement
+  - core/collections
   - core/config
   - core/election
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/reasons
+  - core/text
   - ports
   - protocols/arp
   - protocols/bfd
@@ -137,9 +143,11 @@ controller-dhcp:
   - api/parse
   - control/controller/dhcp
   - control/shared
-  - core
+  - core/collections
   - core/dhcp
   - core/ip
+  - core/kubernetes
+  - core/text
   - ports
 speaker-dhcp:
   - api
@@ -148,10 +156,12 @@ speaker-dhcp:
   - api/parse
   - control/shared
   - control/speaker/dhcp
-  - core
   - core/allocator
+  - core/collections
   - core/dhcp
   - core/ip
+  - core/kubernetes
+  - core/text
   - ports
   - protocols/arp
   - protocols/bytes
@@ -171,8 +181,10 @@ operator:
   - apps/operator
   - control/operator
   - control/shared
-  - core
+  - core/collections
   - core/ip
+  - core/kubernetes
+  - core/text
   - ports
 return-path:
   - adapters/http
@@ -206,9 +218,12 @@ return-path:
   - control/shared/cluster-use
   - control/shared/data-plane
   - control/shared/node-verdict
-  - core
+  - core/collections
   - core/ip
+  - core/kubernetes
+  - core/reasons
   - core/return-path
+  - core/text
   - ports
   - protocols/arp
   - protocols/ethernet
@@ -228,8 +243,10 @@ frr-metrics:
   - apps
   - apps/frr-metrics
   - control/speaker/frr
-  - core
+  - core/collections
   - core/ip
+  - core/kubernetes
+  - core/text
   - ports
   - protocols/bgp
   - protocols/bytes
@@ -244,8 +261,9 @@ vtysh:
   - apps
   - apps/vtysh
   - control/speaker/bgp
-  - core
+  - core/collections
   - core/ip
+  - core/text
   - ports
   - protocols/bfd
   - protocols/bgp
@@ -262,10 +280,12 @@ configmaptocrs:
   - api/yaml
   - apps
   - apps/configmaptocrs
-  - core
+  - core/collections
   - core/config
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/text
   - ports
 x509:
   - adapters/certificates
@@ -295,14 +315,17 @@ tools:
   - control/speaker/frr
   - control/speaker/frr-k8s
   - control/speaker/probe
-  - core
   - core/allocator
   - core/announcement
+  - core/collections
   - core/config
   - core/dhcp
   - core/election
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/reasons
+  - core/text
   - inspect
   - inspect/bundle
   - inspect/console
@@ -326,8 +349,9 @@ tools:
   - protocols/ndp
   - speaker-api
 page:
-  - core
+  - core/collections
   - core/ip
+  - core/text
   - inspect/status
   - page
   - page/parts
@@ -342,9 +366,11 @@ controller-link-prefix:
   - control/controller/link-prefix
   - control/shared
   - control/shared/config
-  - core
+  - core/collections
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/text
   - ports
 speaker-link-prefix:
   - api
@@ -353,9 +379,10 @@ speaker-link-prefix:
   - api/parse
   - control/speaker/link-prefix
   - control/speaker/router-link
-  - core
+  - core/collections
   - core/ip
   - core/link-prefix
+  - core/text
   - protocols/bytes
   - protocols/ethernet
   - protocols/ndp
@@ -373,14 +400,17 @@ configure:
   - control/controller/webhooks
   - control/shared/cluster-use
   - control/shared/config
-  - core
   - core/allocator
   - core/announcement
+  - core/collections
   - core/config
   - core/dhcp
   - core/election
   - core/ip
+  - core/kubernetes
   - core/link-prefix
+  - core/reasons
+  - core/text
   - inspect/explain
   - inspect/plan
   - inspect/source

@@ -1,5 +1,5 @@
 /** metallb.io/v1beta1 BFDProfile. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, flag, int32, NO_STATUS, record } from './schema.ts'
 
 /** Absent fields use the defaults of the BFD implementation. */

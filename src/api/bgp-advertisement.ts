@@ -1,6 +1,6 @@
 /** metallb.io/v1beta1 BGPAdvertisement. */
-import type { LabelSelector } from '../core/labels.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { LabelSelector } from '../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, int32, NO_STATUS, record, selectors, texts } from './schema.ts'
 
 export interface BGPAdvertisementResource extends KubeObject {

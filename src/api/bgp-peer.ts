@@ -1,7 +1,7 @@
 /** metallb.io BGPPeer: v1beta2, which is stored, and the deprecated v1beta1. */
 import { withZone } from '../core/ip/index.ts'
-import type { LabelSelector } from '../core/labels.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { LabelSelector } from '../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import {
   crdVersion,
   defineCrd,

@@ -1,5 +1,5 @@
 /** frrk8s.metallb.io/v1beta1 BGPSessionState, defined by frr-k8s: the state of one session on one node. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, record, text } from './schema.ts'
 
 export interface BGPSessionStateResource extends KubeObject {

@@ -1,5 +1,5 @@
 /** metallb.io/v1beta1 Community: aliases for BGP communities. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, list, NO_STATUS, record, text } from './schema.ts'
 
 export interface CommunityResource extends KubeObject {

@@ -1,5 +1,5 @@
 /** metallb.io/v1beta1 ConfigurationState: whether one component could apply the configuration. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, list, record, type Schema, text } from './schema.ts'
 
 /** meta/v1 Condition. */

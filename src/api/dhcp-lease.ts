@@ -7,8 +7,8 @@ import {
   type LeaseStatus,
 } from '../core/dhcp/index.ts'
 import { type Address, formatAddress, parseAddress, parseMac } from '../core/ip/index.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
-import { formatTimestamp } from '../core/timestamp.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
+import { formatTimestamp } from '../core/kubernetes/timestamp.ts'
 
 export interface DHCPLeaseResource extends KubeObject {
   spec?: {

@@ -1,5 +1,5 @@
 /** Finds the fields of a newer release. Under our CRDs the API server drops them from stored objects, in silence. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crds } from './crds.ts'
 import { frrK8sCrds } from './frr-k8s-crds.ts'
 import type { Schema } from './schema.ts'

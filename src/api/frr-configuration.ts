@@ -1,6 +1,6 @@
 /** frrk8s.metallb.io/v1beta1 FRRConfiguration. frr-k8s merges all those that select a node and configures FRR. */
 
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import type { BFDProfileResource } from './bfd-profile.ts'
 
 /** Durations are written as Go prints them, prefixes as CIDRs. */

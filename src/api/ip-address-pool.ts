@@ -1,6 +1,6 @@
 /** metallb.io/v1beta1 IPAddressPool. */
-import type { LabelSelector } from '../core/labels.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { LabelSelector } from '../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { type LinkPrefixResource, linkPrefixSchema } from './link-prefix.ts'
 import { crdVersion, defineCrd, flag, int64, record, selectors, texts } from './schema.ts'
 

@@ -1,5 +1,5 @@
 /** Reads annotations that speakers write as JSON. Another release, or a user, may have written anything there. */
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 
 export function jsonIn({ metadata }: KubeObject, annotation: string): unknown {
   try {

@@ -1,6 +1,6 @@
 /** metallb.io/v1beta1 L2Advertisement. */
-import type { LabelSelector } from '../core/labels.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { LabelSelector } from '../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, int32, list, NO_STATUS, record, selector, selectors, texts } from './schema.ts'
 
 export interface PreferredNodeSelector {

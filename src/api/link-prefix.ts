@@ -1,5 +1,7 @@
 /** How prefixes of links are stored: in the status of a pool, and in the report of a speaker. */
 import { formatPrefix, parsePrefix } from '../core/ip/index.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
+import { formatTimestamp, parseTimestamp } from '../core/kubernetes/timestamp.ts'
 import {
   type HeardPrefix,
   type LinkReport,
@@ -7,8 +9,6 @@ import {
   type PrefixInUse,
   type PrefixStatus,
 } from '../core/link-prefix/index.ts'
-import type { KubeObject } from '../core/object.ts'
-import { formatTimestamp, parseTimestamp } from '../core/timestamp.ts'
 import { list, record, text, texts } from './schema.ts'
 
 /** Annotation of a speaker's ConfigurationState: by interface, the prefixes that routers advertise there. */

@@ -1,5 +1,5 @@
 /** metallb.io/v1beta1 MetalLB: what the operator installs. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { type Condition, conditions } from './configuration-state.ts'
 import type { Toleration } from './kubernetes/workload.ts'
 import { crdVersion, defineCrd, flag, list, record, type Schema, text, texts } from './schema.ts'

@@ -1,7 +1,7 @@
 /** What a speaker reports in its ConfigurationState about addresses that belong to hosts. */
 
 import { type Address, formatAddress, type Mac, parseAddress, parseMac } from '../core/ip/index.ts'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 import { fieldsOf, jsonIn, textOf } from './json-annotation.ts'
 
 export const HOST_ADDRESSES_ANNOTATION = 'metallb.io/host-addresses'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 import { checkSchema, isOurs } from './schema-check.ts'
 
 const object = (kind: string, spec?: object, version = 'v1beta1', name = 'a') =>

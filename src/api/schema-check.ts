@@ -1,9 +1,9 @@
 /** Checks objects of our kinds like the API server. */
 
 import type { Finding } from '../core/config/index.ts'
-import { excerpt } from '../core/excerpt.ts'
-import { nearest } from '../core/nearest.ts'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
+import { excerpt } from '../core/text/excerpt.ts'
+import { nearest } from '../core/text/nearest.ts'
 import { crds } from './crds.ts'
 import { metalLBCrd, metalLBs } from './metallb.ts'
 import { readShape } from './parse/shape.ts'

@@ -1,5 +1,5 @@
 /** Structural OpenAPI v3 schemas of our kinds, and the CustomResourceDefinition (apiextensions.k8s.io/v1) of each. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 
 export interface ValidationRule {
   /** A validation rule in CEL. */

@@ -1,6 +1,6 @@
 /** metallb.io/v1beta1 ServiceBGPStatus: the peers to which a node announces a Service. */
 import type { Family } from '../core/ip/index.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { fieldsOf, jsonIn, textOf } from './json-annotation.ts'
 import { crdVersion, defineCrd, IMMUTABLE, record, text, texts } from './schema.ts'
 

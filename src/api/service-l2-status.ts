@@ -1,5 +1,5 @@
 /** metallb.io/v1beta1 ServiceL2Status: the node that announces a Service by layer 2. */
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import { crdVersion, defineCrd, IMMUTABLE, list, record, text } from './schema.ts'
 
 export interface ServiceL2StatusResource extends KubeObject {

@@ -1,6 +1,6 @@
 /** What the features of speaker and controller have in common. README.md says how to add one. */
+import { Listeners } from '../core/collections/listeners.ts'
 import type { Pool } from '../core/config/index.ts'
-import { Listeners } from '../core/listeners.ts'
 import type { Task } from '../ports/index.ts'
 
 export interface Feature<Stage extends string> {

@@ -1,7 +1,7 @@
 /** `metallbctl`. Only the called command is loaded, so that it starts quickly. */
 
 import { table } from '../adapters/system/terminal.ts'
-import { nearest } from '../core/nearest.ts'
+import { nearest } from '../core/text/nearest.ts'
 import { commonFlagIn, type Description, EXIT, helpOf } from './cli/command.ts'
 import { type CommandName, SUMMARIES } from './cli/summaries.ts'
 import { versionText } from './version.ts'

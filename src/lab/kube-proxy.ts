@@ -1,6 +1,6 @@
 /** Plays kube-proxy on every node: updates the nftables rules when Services or EndpointSlices change. */
 import type { EndpointSliceResource, ServiceResource } from '../api/kubernetes/index.ts'
-import { Subscriptions } from '../core/listeners.ts'
+import { Subscriptions } from '../core/collections/listeners.ts'
 import type { Informer } from '../ports/index.ts'
 import { must } from './command.ts'
 import { inside } from './network.ts'

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events'
 import { type PodResource, pods as podType } from '../api/kubernetes/index.ts'
-import { objectKey } from '../core/object.ts'
+import { objectKey } from '../core/kubernetes/object.ts'
 import { type Change, type Informer, KUBELET_PORT, type KubeApi } from '../ports/index.ts'
 import { addPod, removePod } from './network.ts'
 import type { Processes, ProcessSpec } from './processes.ts'

@@ -2,7 +2,7 @@
 import { Search as Glass, type LucideIcon } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatAddress, parseAddress } from '../core/ip/index.ts'
-import { shortList } from '../core/words.ts'
+import { shortList } from '../core/text/words.ts'
 import type { Model } from '../inspect/console/index.ts'
 import { find } from './find.ts'
 import { useAddress } from './live.tsx'

@@ -1,4 +1,4 @@
-import type { Reason } from '../core/reason.ts'
+import type { Reason } from '../core/reasons/reason.ts'
 
 /** Why a certificate cannot be used, or not for long. */
 export type CertificateProblem = Reason<

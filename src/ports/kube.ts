@@ -1,5 +1,5 @@
 /** The Kubernetes API: single requests, caches, and events. */
-import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../core/object.ts'
+import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../core/kubernetes/object.ts'
 
 export type KubeErrorCode =
   | 'NOT_FOUND'

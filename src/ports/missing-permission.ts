@@ -1,4 +1,4 @@
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import type { Clock } from './clock.ts'
 import { type KubeApi, KubeError } from './kube.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Listeners } from '../core/listeners.ts'
+import { Listeners } from '../core/collections/listeners.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { atNextEvent, withinASecond } from './index.ts'
 

@@ -1,8 +1,8 @@
 /** The answers at /debug/v1/state. */
 import * as z from 'zod/mini'
 import type { Forwarding } from '../core/announcement/index.ts'
-import type { Cni, DataPlane } from '../core/data-plane.ts'
-import type { Reason } from '../core/reason.ts'
+import type { Cni, DataPlane } from '../core/kubernetes/data-plane.ts'
+import type { Reason } from '../core/reasons/reason.ts'
 import type { CertificateFault } from '../ports/index.ts'
 import { bgpSessions, lowTtl, sessionTrouble } from './bgp.ts'
 import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'

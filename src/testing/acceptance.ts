@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import { type ConfigSnapshot, groupObjects, parseConfig } from '../api/index.ts'
 import { type Config, formatProblem, type Problem } from '../core/config/index.ts'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 
 export interface Example {
   readonly name: string

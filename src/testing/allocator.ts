@@ -2,7 +2,7 @@
 import { Allocator, reconcileService, restoreAllocations } from '../core/allocator/index.ts'
 import type { Pool } from '../core/config/index.ts'
 import { formatAddress, parseAddress, parseAddressEntry, type Range } from '../core/ip/index.ts'
-import type { Service } from '../core/service.ts'
+import type { Service } from '../core/kubernetes/service.ts'
 import { aService } from './cluster-state.ts'
 
 export type ServiceChange = Parameters<typeof aService>[0] & object

@@ -1,5 +1,5 @@
 /** Kubernetes objects of a small cluster, as input for `clusterOf` in inspect/explain. */
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 
 export const object = (
   apiVersion: string,

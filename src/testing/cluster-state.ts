@@ -3,7 +3,7 @@ import { sha256 } from '../adapters/system/hash.ts'
 import { type ClusterState, holdersIn } from '../core/announcement/index.ts'
 import type { L2Advertisement, Pool } from '../core/config/index.ts'
 import { parseAddress, parseAddressEntry, type Range } from '../core/ip/index.ts'
-import type { Endpoint, Node, Service } from '../core/service.ts'
+import type { Endpoint, Node, Service } from '../core/kubernetes/service.ts'
 
 export const NODES = ['node-a', 'node-b', 'node-c']
 

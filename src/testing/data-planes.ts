@@ -1,4 +1,4 @@
-import { type DataPlane, dataPlaneOf, findCni, IPVS_INTERFACE } from '../core/data-plane.ts'
+import { type DataPlane, dataPlaneOf, findCni, IPVS_INTERFACE } from '../core/kubernetes/data-plane.ts'
 
 /** The data plane of a node that has the interface. By default it is kube-proxy's netfilter rules. */
 export function aDataPlane(interfaceName = 'eth0', hasKubeProxyAnswered = true): DataPlane {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../adapters/system/hash.ts'
-import type { KubeObject } from '../core/object.ts'
-import type { Reason } from '../core/reason.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
+import type { Reason } from '../core/reasons/reason.ts'
 import {
   type Check,
   type Diagnosis,

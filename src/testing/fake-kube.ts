@@ -1,5 +1,11 @@
-import { apiVersionOf, type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../core/object.ts'
-import { parseLabelSelector } from '../core/selector-text.ts'
+import {
+  apiVersionOf,
+  type KubeObject,
+  type ObjectRef,
+  objectKey,
+  type ResourceType,
+} from '../core/kubernetes/object.ts'
+import { parseLabelSelector } from '../core/kubernetes/selector-text.ts'
 import {
   type Change,
   type EventRecorder,

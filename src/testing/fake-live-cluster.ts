@@ -1,6 +1,6 @@
 /** A running cluster as `metallbctl` reaches it, in memory: the API server, and the servers of MetalLB's Pods. */
 import { statefulSets } from '../api/index.ts'
-import type { KubeObject, ResourceType } from '../core/object.ts'
+import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
 import {
   type ApiRequests,
   kindsFor,

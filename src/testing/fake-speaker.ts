@@ -2,8 +2,8 @@
 import { type Conduct, Lifecycle, type LifecycleOptions, STARTING } from '../control/speaker/lifecycle/index.ts'
 import { ALONE } from '../control/speaker/membership/index.ts'
 import type { NodeReport } from '../core/announcement/index.ts'
+import { Listeners } from '../core/collections/listeners.ts'
 import { type Address, compareAddresses, formatAddress, type Mac } from '../core/ip/index.ts'
-import { Listeners } from '../core/listeners.ts'
 import type {
   AddressClaim,
   AddressClaims,

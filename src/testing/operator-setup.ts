@@ -1,7 +1,7 @@
 /** An operator with small manifests, on an API server in memory whose rollouts end when the test says so. */
 import { type BgpBackend, daemonSets, deployments, type MetalLBSpec, metalLBs, namespaces } from '../api/index.ts'
 import { type Flavours, Operator, type OperatorOptions, type OperatorSettings } from '../control/operator/index.ts'
-import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../core/object.ts'
+import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../core/kubernetes/object.ts'
 import { KubeError, type Patch } from '../ports/index.ts'
 import { object } from './cluster-objects.ts'
 import { FakeClock } from './fake-clock.ts'

@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 
 export type Handler = (request: IncomingMessage, response: ServerResponse) => void
 

@@ -1,5 +1,5 @@
 /** Load balancer Services with one unusual field. `test/cluster/files.test.ts` sends each to a real API server. */
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 
 /** `refused` is the field that the API server refuses, or undefined if it accepts the Service. */
 type Variant = [refused: string | undefined, spec: object, metadata?: object]

@@ -1,4 +1,4 @@
-import { Listeners } from '../core/listeners.ts'
+import { Listeners } from '../core/collections/listeners.ts'
 import {
   type Clock,
   type DatagramSocket,

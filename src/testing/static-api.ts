@@ -1,6 +1,6 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { KubeObject } from '../core/object.ts'
+import type { KubeObject } from '../core/kubernetes/object.ts'
 import { answer, status } from './scripted-api.ts'
 
 const PATH = /^\/apis?\/(?:[^/]+\/)?v1\w*\/(?:namespaces\/([^/]+)\/)?([^/]+)(?:\/(.+))?$/

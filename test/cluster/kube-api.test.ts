@@ -1,7 +1,7 @@
 /** The contract of the fake and of the lab's API server holds for a real one. */
 import { loadAccess } from '../../src/adapters/kube/index.ts'
 import { secrets, services } from '../../src/api/index.ts'
-import type { ResourceType } from '../../src/core/object.ts'
+import type { ResourceType } from '../../src/core/kubernetes/object.ts'
 import { clientOf, kubeContract } from '../framework/kube-api-contract.ts'
 
 kubeContract('Kubernetes', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { services } from '../../src/api/index.ts'
-import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../src/core/service.ts'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../src/core/kubernetes/service.ts'
 import {
   addressesOf,
   apply,

@@ -1,6 +1,6 @@
 /** Evaluates the NetworkPolicies of MetalLB's namespace, because nothing enforces them in the test clusters. */
 import assert from 'node:assert/strict'
-import { type LabelSelector, selectorMatches } from '../../src/core/labels.ts'
+import { type LabelSelector, selectorMatches } from '../../src/core/kubernetes/labels.ts'
 import { kubectl } from '../framework/kubernetes/cluster.ts'
 
 interface Rule {

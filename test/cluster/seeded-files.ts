@@ -1,5 +1,5 @@
 /** Objects as people write them into files, without the API server's defaults. One seed gives the same objects. */
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { variantService } from '../../src/testing/service-variants.ts'
 

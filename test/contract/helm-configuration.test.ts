@@ -6,7 +6,7 @@ import { parse } from 'yaml'
 import type { SecretResource } from '../../src/api/index.ts'
 import { KINDS } from '../../src/control/configure/change.ts'
 import { plan } from '../../src/control/configure/plan.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { helmMissing, render, type Values } from '../framework/deploy/helm.ts'
 
 const skip = helmMissing()

@@ -11,7 +11,7 @@ import {
   withModeChange,
   withPriority,
 } from '../../src/control/operator/index.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 
 const NAMESPACE = 'metallb-system'
 const SETTINGS: OperatorSettings = {

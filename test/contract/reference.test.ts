@@ -5,7 +5,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { groupObjects, parseConfig, USER_ANNOTATIONS, WRITTEN_ANNOTATIONS } from '../../src/api/index.ts'
 import { addressesPerFamily } from '../../src/core/allocator/request.ts'
-import type { Service } from '../../src/core/service.ts'
+import type { Service } from '../../src/core/kubernetes/service.ts'
 import * as metricTables from '../../src/ports/metric-table.ts'
 import { UPSTREAM } from '../../tools/reference/upstream.ts'
 

@@ -7,7 +7,7 @@ import { type Access, Connection, Informers, KubeClient, loadAccess } from '../.
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../src/adapters/system/random.ts'
 import { LOAD_BALANCERS, type SecretResource, secrets, services } from '../../src/api/index.ts'
-import type { KubeObject, ResourceType } from '../../src/core/object.ts'
+import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
 import { startApiServer } from '../../src/lab/apiserver/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import type { Change, Informer, KubeApi, KubeError, ListOptions } from '../../src/ports/index.ts'

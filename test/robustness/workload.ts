@@ -1,5 +1,5 @@
 /** The configuration of MetalLB and of the router, and the Services that clients use. */
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import { addressesOf } from '../framework/faults/network.ts'
 import type { Options } from '../framework/faults/scenario.ts'

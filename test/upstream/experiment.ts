@@ -1,7 +1,7 @@
 /** Installs once, and then for each event: brings the cluster to the same state, runs the event and measures. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type PodResource, pods, services } from '../../src/api/index.ts'
-import { objectKey } from '../../src/core/object.ts'
+import { objectKey } from '../../src/core/kubernetes/object.ts'
 import { removeOwner } from '../../src/inspect/maintenance/index.ts'
 import { apply, client, kube } from '../framework/kubernetes/cluster.ts'
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'

@@ -1,7 +1,7 @@
 /** The cluster that was current at the start. Every command names it, because the user may switch during the build. */
 import { parse } from 'yaml'
 import type { NodeResource, PodResource, ServiceResource } from '../../src/api/index.ts'
-import type { KubeObject, ResourceType } from '../../src/core/object.ts'
+import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
 import type { ListOptions } from '../../src/ports/index.ts'
 import { type ExecOptions, exec } from './programs.ts'
 

@@ -3,7 +3,7 @@ import type { PodResource } from '../../src/api/index.ts'
 import { entriesIn, FLAGS, settingsOf } from '../../src/apps/configure/input.ts'
 import { parseFlags } from '../../src/apps/flags.ts'
 import { type Decision, decide, type Entries, readRequest, SECRET } from '../../src/control/configure/index.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 
 interface Rendered extends KubeObject {

@@ -1,6 +1,6 @@
 /** The plan as the user sees it before the question. Objects and privileges are read from the rendered chart. */
 import { formatEdit } from '../../src/control/configure/index.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { architecturesOf, NAMESPACE } from './cluster.ts'
 import { RELEASE } from './helm.ts'
 import { IMPORT_IMAGE } from './import.ts'

@@ -1,6 +1,6 @@
 /** The Helm release and its values. */
 import { parse, parseAllDocuments } from 'yaml'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { type Cluster, NAMESPACE } from './cluster.ts'
 import { exec } from './programs.ts'
 

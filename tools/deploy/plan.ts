@@ -1,7 +1,7 @@
 /** Reads the cluster and decides what to do. Nothing here changes it. */
 
 import { type Decision, warningsOf } from '../../src/control/configure/index.ts'
-import type { KubeObject } from '../../src/core/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { areImagesCurrent } from '../image/built.ts'
 import { findEngine } from '../image/container.ts'
 import { hostOf, Registry } from '../release/registry.ts'

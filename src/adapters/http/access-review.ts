@@ -1,6 +1,6 @@
 /** Checks by TokenReview and SubjectAccessReview who may request a path. Caches the results. */
 import { createHash } from 'node:crypto'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import {
   type Clock,
   isTransient,

@@ -2,7 +2,7 @@
  * Requests a token for a service account, as `kubectl create token` does. It is valid for ten minutes, the shortest
  * possible time.
  */
-import type { ObjectRef, ResourceType } from '../../core/object.ts'
+import type { ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { type Connection, describe } from './connection.ts'
 import { isFields, parseJson } from './json.ts'

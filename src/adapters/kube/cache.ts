@@ -1,4 +1,4 @@
-import { isSameVersion, type KubeObject, type ObjectRef, objectKey } from '../../core/object.ts'
+import { isSameVersion, type KubeObject, type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
 import type { Change, Logger } from '../../ports/index.ts'
 
 /** The last known objects of one kind, and the listeners for changes. */

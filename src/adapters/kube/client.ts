@@ -1,5 +1,5 @@
 /** Implements the port KubeApi over HTTP. */
-import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../../core/object.ts'
+import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type ListOptions, type Patch, type Random } from '../../ports/index.ts'
 import { type ApiAnswer, type ApiRequest, type Connection, describe } from './connection.ts'
 import { type Fields, formatJson, isFields, parseJson } from './json.ts'

@@ -2,7 +2,7 @@
  * Combines and limits events, so that a loop cannot flood the API. Uses the rules of client-go's EventCorrelator, so
  * that `kubectl describe` looks as usual. Times are monotonic milliseconds.
  */
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { EventTarget } from '../../ports/index.ts'
 import { LruMap } from './lru.ts'
 

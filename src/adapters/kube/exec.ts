@@ -3,7 +3,7 @@
  * command's output, 3 for its exit status.
  */
 import { pods } from '../../api/index.ts'
-import type { ObjectRef } from '../../core/object.ts'
+import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import type { Connection } from './connection.ts'
 import { objectPath } from './paths.ts'
 import { CHANNELS, openWebSocket } from './websocket.ts'

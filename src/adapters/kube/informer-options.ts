@@ -1,5 +1,5 @@
 /** What an informer needs, reads and keeps, and its times. */
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Clock, Logger, Random } from '../../ports/index.ts'
 import type { KubeClient } from './client.ts'
 import { backoffMs } from './retry.ts'

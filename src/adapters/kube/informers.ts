@@ -1,5 +1,5 @@
-import { Listeners } from '../../core/listeners.ts'
-import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
+import { Listeners } from '../../core/collections/listeners.ts'
+import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/kubernetes/object.ts'
 import type { Informer, Task, Watches } from '../../ports/index.ts'
 import type { InformerOptions, ReflectorContext } from './informer-options.ts'
 import { type InformerStatus, Reflector } from './reflector.ts'

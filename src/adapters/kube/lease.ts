@@ -5,7 +5,7 @@
  * stopped before a new one starts, whatever happens to clocks and network.
  */
 import { type LeaseResource, leases } from '../../api/index.ts'
-import type { ObjectRef } from '../../core/object.ts'
+import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import {
   type Clock,
   type KubeApi,

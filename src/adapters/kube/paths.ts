@@ -1,5 +1,5 @@
 /** The API's URL paths: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-uris */
-import { apiVersionOf, type ObjectRef, type ResourceType } from '../../core/object.ts'
+import { apiVersionOf, type ObjectRef, type ResourceType } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>

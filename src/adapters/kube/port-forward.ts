@@ -7,7 +7,7 @@
 import { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
 import { pods } from '../../api/index.ts'
-import type { ObjectRef } from '../../core/object.ts'
+import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import type { Connection } from './connection.ts'
 import { objectPath } from './paths.ts'
 import { CHANNELS, openWebSocket } from './websocket.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { services } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { waitFor } from '../../lab/wait.ts'
 import type { Clock } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'

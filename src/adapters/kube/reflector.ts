@@ -1,7 +1,7 @@
 /**
  * Implements the port Informer with list and watch. It recovers from every failure, as the table in README.md shows.
  */
-import type { KubeObject, ObjectRef, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Change, type Informer, isTransient, KubeError, MissingPermission } from '../../ports/index.ts'
 import { unlessAborted } from './abort.ts'
 import { Backlog } from './backlog.ts'

@@ -1,7 +1,7 @@
 /** One watch: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes */
 import type { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Clock, KubeError, type ListOptions, type Timer } from '../../ports/index.ts'
 import type { Retirement } from './carrier.ts'
 import { isObject } from './client.ts'

@@ -3,7 +3,7 @@ import PromCounter from 'prom-client/lib/counter.js'
 import PromGauge from 'prom-client/lib/gauge.js'
 import PromHistogram from 'prom-client/lib/histogram.js'
 import PromRegistry from 'prom-client/lib/registry.js'
-import { Listeners } from '../../core/listeners.ts'
+import { Listeners } from '../../core/collections/listeners.ts'
 import type { Counter, Gauge, Histogram, MetricDescription, Metrics } from '../../ports/index.ts'
 
 type Kind = 'gauge' | 'counter' | 'histogram'

@@ -1,6 +1,6 @@
 /** Output for people: colours only on terminals, no foreign escape codes, and aligned columns. */
 import { styleText } from 'node:util'
-import { escapeControls } from '../../core/controls.ts'
+import { escapeControls } from '../../core/text/controls.ts'
 
 /** Set by a parent process that prints to a terminal for this one. */
 const onTerminal = process.stdout.isTTY || process.env.METALLB_COLOUR === '1'

@@ -1,6 +1,6 @@
 /** discovery.k8s.io/v1 EndpointSlice. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
-import type { Endpoint } from '../../core/service.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import type { Endpoint } from '../../core/kubernetes/service.ts'
 
 /** The zones or nodes whose kube-proxy should use an endpoint. */
 export interface EndpointHints {

@@ -1,5 +1,5 @@
 /** batch/v1 Job: the fields that this project reads or writes. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface JobResource extends KubeObject {
   spec?: { ttlSecondsAfterFinished?: number }

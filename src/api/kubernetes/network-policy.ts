@@ -1,6 +1,6 @@
 /** networking.k8s.io/v1 NetworkPolicy: the fields that this project reads. */
-import type { LabelSelector } from '../../core/labels.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface NetworkPolicyResource extends KubeObject {
   spec?: { podSelector?: LabelSelector; policyTypes?: string[]; ingress?: PolicyRule[]; egress?: PolicyRule[] }

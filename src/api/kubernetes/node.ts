@@ -1,7 +1,7 @@
 /** core/v1 Node and Namespace. */
 import { parseAddress } from '../../core/ip/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
-import type { Node } from '../../core/service.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import type { Node } from '../../core/kubernetes/service.ts'
 
 export interface NodeResource extends KubeObject {
   spec?: { unschedulable?: boolean; podCIDRs?: string[]; taints?: { key: string; value?: string; effect?: string }[] }

@@ -1,5 +1,5 @@
 /** core/v1 Pod, Secret and Event, coordination.k8s.io/v1 Lease: the fields that this project reads or writes. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { Affinity } from './workload.ts'
 
 export interface PodResource extends KubeObject {

@@ -1,5 +1,5 @@
 /** Ingress, and the Gateway API's routes and ReferenceGrant: the fields that say which Services get the requests. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 

@@ -1,6 +1,6 @@
 /** core/v1 Service: the fields that this project reads or writes, and the parser for the core's Service type. */
 import { type Family, parseAddress } from '../../core/ip/index.ts'
-import { type KubeObject, objectKey, type ResourceType } from '../../core/object.ts'
+import { type KubeObject, objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import {
   type CopyState,
   type IPFamilyPolicy,
@@ -8,8 +8,8 @@ import {
   type RecordName,
   type Service,
   type StatusRecord,
-} from '../../core/service.ts'
-import { RECORD_NAMES, RECORDS, type ServiceRecords } from '../../core/service-records.ts'
+} from '../../core/kubernetes/service.ts'
+import { RECORD_NAMES, RECORDS, type ServiceRecords } from '../../core/kubernetes/service-records.ts'
 
 export interface IngressResource {
   ip?: string

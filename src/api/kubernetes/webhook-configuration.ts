@@ -1,5 +1,5 @@
 /** admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration: the fields that this project reads or writes. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface ValidatingWebhook {
   name: string

@@ -1,6 +1,6 @@
 /** apps/v1 Deployment, StatefulSet and DaemonSet: the fields that this project reads or writes. */
-import type { LabelSelector } from '../../core/labels.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface Container {
   name: string

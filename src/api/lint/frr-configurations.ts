@@ -1,7 +1,7 @@
 /** Finds settings in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
 import { type ConfiguredPeer, type Finding, type Problem, parseDuration } from '../../core/config/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
-import { selectorMatches, selects } from '../../core/labels.ts'
+import { selectorMatches, selects } from '../../core/kubernetes/labels.ts'
 import type { FRRConfigurationResource, FrrNeighbor, FrrRouter } from '../frr-configuration.ts'
 import type { Labelled } from '../parse/snapshot.ts'
 

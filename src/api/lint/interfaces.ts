@@ -1,7 +1,7 @@
 /** Finds lists, patterns and variables where the name of one interface belongs. */
 import type { Finding, Problem } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { PREFIX_FROM_INTERFACE } from '../parse/link-prefix.ts'
 import { type ObjectReport, reportOn } from '../parse/objects.ts'
 import { DHCP_INTERFACE_ANNOTATION } from '../parse/pool-dhcp.ts'

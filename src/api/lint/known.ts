@@ -1,5 +1,5 @@
 /** Reads the objects as far as possible. `parseConfig` reports the malformed ones. */
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type BGPAdvertisementResource, bgpAdvertisementCrd } from '../bgp-advertisement.ts'
 import { type BGPPeerResource, bgpPeerCrd } from '../bgp-peer.ts'
 import { type IPAddressPoolResource, ipAddressPoolCrd } from '../ip-address-pool.ts'

@@ -1,9 +1,9 @@
 /** Finds references that select nothing. */
 
 import type { Problem } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import { formatSelector, type LabelSelector, selectorMatches } from '../../core/labels.ts'
-import { nearest } from '../../core/nearest.ts'
+import { formatSelector, type LabelSelector, selectorMatches } from '../../core/kubernetes/labels.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
+import { nearest } from '../../core/text/nearest.ts'
 import type { AdvertisementSelectors } from '../parse/advertisement-selectors.ts'
 import { type ObjectReport, reportOn } from '../parse/objects.ts'
 import { parsePoolOptions } from '../parse/pool-options.ts'

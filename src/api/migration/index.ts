@@ -1,7 +1,7 @@
 /** Converts the configuration of MetalLB before 0.13 into the current objects. */
 import { type Finding, formatDuration, type Problem, parseDuration } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { groupObjects, parseConfig } from '../parse/index.ts'
 import { readShape } from '../parse/shape.ts'
 import { unknownFields } from '../schema-check.ts'

@@ -1,5 +1,5 @@
 /** Selectors that both kinds of advertisement have: pools, nodes and Services. */
-import type { LabelSelector } from '../../core/labels.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
 import type { ObjectReport } from './objects.ts'
 import { checkSelectors, checkUnique, selectedNames } from './selectors.ts'
 import type { Labelled } from './snapshot.ts'

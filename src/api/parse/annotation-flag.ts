@@ -1,4 +1,4 @@
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 
 /** Whether the annotation is "true". An invalid value is reported to `on` and counts as false. */

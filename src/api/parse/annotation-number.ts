@@ -1,4 +1,4 @@
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 
 /** A whole number within the bounds, including both. An invalid value is reported to `on` and counts as absent. */

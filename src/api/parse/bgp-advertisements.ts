@@ -9,9 +9,9 @@ import {
   parseCommunity,
 } from '../../core/config/index.ts'
 import { aggregationConflicts, attributeConflict, attributesKey } from '../../core/config/rules/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import type { Family } from '../../core/ip/index.ts'
 import { FAMILY_NAMES } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type BGPAdvertisementResource, bgpAdvertisementCrd } from '../bgp-advertisement.ts'
 import { checkAdvertisementSelectors } from './advertisement-selectors.ts'
 import { parseAdvertisementOptions } from './bgp-options.ts'

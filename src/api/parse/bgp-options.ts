@@ -4,7 +4,7 @@
  */
 
 import type { BgpAdvertisement, BgpRole, Peer } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { flagOf } from './annotation-flag.ts'
 import { numberOf } from './annotation-number.ts'
 import type { ObjectReport } from './objects.ts'

@@ -1,7 +1,7 @@
 /** Merges all Community objects into one table of aliases. */
 
 import { type Community, parseCommunity } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type CommunityResource, communityCrd } from '../community.ts'
 import { type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 

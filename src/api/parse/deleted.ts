@@ -1,6 +1,6 @@
 /** Handles objects that are being deleted but still exist because of a finalizer. */
 import type { Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { LISTS } from './group.ts'
 import { type Report, reportOn } from './objects.ts'
 import type { ConfigSnapshot } from './snapshot.ts'

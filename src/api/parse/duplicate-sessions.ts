@@ -1,5 +1,5 @@
 /** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/speaker/bgp). */
-import type { LabelSelector } from '../../core/labels.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
 import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES, PEER_FROM, routerIn } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'

@@ -1,5 +1,5 @@
 /** Warns about settings that an FRRConfiguration has no field for. */
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type BGPPeerResource, routerIn } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 

@@ -1,8 +1,8 @@
 /** Checks for combinations of peers that FRR does not support on one node. */
 
+import { intersects } from '../../core/collections/sets.ts'
 import type { ConfiguredPeer } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
-import { intersects } from '../../core/sets.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
 import { warnAnnotations, warnZone } from './frr-k8s.ts'
 import { type Report, reportOn } from './objects.ts'

@@ -1,5 +1,5 @@
 /** Sorts objects of mixed kinds, as in a file, into the lists of a snapshot. */
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { ConfigSnapshot } from './snapshot.ts'
 
 /** The snapshot's list for each kind. */

@@ -1,9 +1,9 @@
 /** Converts API objects into the configuration, or into a list of all errors. */
 
+import { memoized } from '../../core/collections/memoized.ts'
 import type { BgpConfig, Config, Problem } from '../../core/config/index.ts'
 import { echoConflicts } from '../../core/config/rules/index.ts'
-import { memoized } from '../../core/memoized.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { parseBfdProfiles, readBfdProfiles } from './bfd-profiles.ts'
 import { parseBgpAdvertisements, readBgpAdvertisements } from './bgp-advertisements.ts'
 import { parseCommunities, readCommunities } from './communities.ts'

@@ -1,6 +1,6 @@
 /** Parses L2Advertisements and resolves their selectors to names. */
 import type { L2Advertisement } from '../../core/config/index.ts'
-import { selectorMatches } from '../../core/labels.ts'
+import { selectorMatches } from '../../core/kubernetes/labels.ts'
 import { type L2AdvertisementResource, l2AdvertisementCrd, type PreferredNodeSelector } from '../l2-advertisement.ts'
 import { checkAdvertisementSelectors } from './advertisement-selectors.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'

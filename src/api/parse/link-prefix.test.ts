@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatTimestamp, parseTimestamp } from '../../core/timestamp.ts'
+import { formatTimestamp, parseTimestamp } from '../../core/kubernetes/timestamp.ts'
 import { FIRST, followingPoolResource, heard, networkIn, reportOf, SECOND, THIRD } from '../../testing/link-prefix.ts'
 import { formatLinkReports, type IPAddressPoolResource, linkReportOf, lintConfig, parseConfig } from '../index.ts'
 

@@ -1,9 +1,9 @@
 /** The options of a pool that takes its IPv6 prefix from a link, and the prefixes in its status. */
 import { type LinkPrefix, parseDuration } from '../../core/config/index.ts'
 import type { PoolEntry } from '../../core/config/rules/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { type Prefix, parsePrefix } from '../../core/ip/index.ts'
 import { endOf, LAST_HOST_PART, PREFIX_LENGTH } from '../../core/link-prefix/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { IPAddressPoolResource } from '../ip-address-pool.ts'
 import { prefixStatusOf } from '../link-prefix.ts'
 import type { ObjectReport } from './objects.ts'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatProblem } from '../../core/config/index.ts'
-import { MAX_QUOTED } from '../../core/excerpt.ts'
+import { MAX_QUOTED } from '../../core/text/excerpt.ts'
 import { type ConfigSnapshot, parseConfig } from './index.ts'
 
 const selectors = [{ matchLabels: { a: 'b' }, matchExpressions: [{ key: 'c', operator: 'In', values: ['d'] }] }]

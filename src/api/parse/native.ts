@@ -4,8 +4,8 @@
  */
 
 import { type BgpAdvertisement, type Problem, parseCommunity, parseDuration } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { formatPrefix, rangePrefixes } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { BFDProfileResource } from '../bfd-profile.ts'
 import type { BGPAdvertisementResource } from '../bgp-advertisement.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'

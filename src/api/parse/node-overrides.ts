@@ -4,8 +4,8 @@
  */
 
 import type { Finding } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
+import { anySelectorMatches, type LabelSelector } from '../../core/kubernetes/labels.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type BGPPeerResource, bgpPeerCrd, NODE_OVERRIDES, PEER_FROM } from '../bgp-peer.ts'
 import { list, record, selectors } from '../schema.ts'
 import type { ObjectReport } from './objects.ts'

@@ -1,6 +1,6 @@
 /** Checks the objects of a list and sorts them by name, so that they are safe to read. */
 import type { Finding, Problem } from '../../core/config/index.ts'
-import type { KubeObject, ObjectMeta } from '../../core/object.ts'
+import type { KubeObject, ObjectMeta } from '../../core/kubernetes/object.ts'
 import { type CustomResourceDefinition, record, type Schema } from '../schema.ts'
 import { readShape } from './shape.ts'
 

@@ -1,7 +1,7 @@
 /** Reads the TCP MD5 password of a peer from the object or from a Secret. */
 
 import { keyProblem, type Peer } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { SecretResource } from '../kubernetes/index.ts'
 import { decodeBase64Text } from './base64.ts'

@@ -1,7 +1,7 @@
 /** Reads where a BGPPeer's router is: at an address, at a link-local address on an interface, or on an interface. */
 import type { Peer } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { isLinkLocal, parseAddress, splitZone } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 

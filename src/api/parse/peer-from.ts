@@ -1,7 +1,7 @@
 /** The annotation by which each node takes its default gateways for the routers of a BGPPeer. */
 import type { ConfiguredPeer } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { type Family, parseAddress } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 

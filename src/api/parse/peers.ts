@@ -2,9 +2,9 @@
 
 import { type ConfiguredPeer, type Finding, familiesOf, type Peer, parseDuration } from '../../core/config/index.ts'
 import { completeTimers, selectorErrors, timersFinding } from '../../core/config/rules/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { isRouterId, parseAddress, splitZone } from '../../core/ip/index.ts'
-import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
+import { anySelectorMatches, type LabelSelector } from '../../core/kubernetes/labels.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type BGPPeerResource, type BGPPeerV1Beta1Resource, bgpPeerCrd } from '../bgp-peer.ts'
 import { toV1Beta2 } from '../bgp-peer-conversion.ts'
 import { parsePeerOptions } from './bgp-options.ts'

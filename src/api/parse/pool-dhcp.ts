@@ -1,7 +1,7 @@
 /** The annotations of a pool whose IPv4 addresses a DHCP server hands out. */
 import type { Pool } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import type { Range } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 
 export const DHCP_INTERFACE_ANNOTATION = 'metallb.io/dhcp-interface'

@@ -5,8 +5,8 @@
 
 import { type Finding, type Pool, parseDuration, type Reservation } from '../../core/config/index.ts'
 import { findOverlaps } from '../../core/config/rules/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { parseAddress, parseAddressEntry, type Range, rangeSize } from '../../core/ip/index.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import { type Schema, texts } from '../schema.ts'
 import { flagOf } from './annotation-flag.ts'
 import type { ObjectReport } from './objects.ts'

@@ -1,8 +1,8 @@
 /** Reports what is wrong with the selector fields of one object. */
 
 import { firstDuplicate, selectorDuplicates, selectorErrors } from '../../core/config/rules/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import { formatSelector, type LabelSelector, selects } from '../../core/labels.ts'
+import { formatSelector, type LabelSelector, selects } from '../../core/kubernetes/labels.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 import type { Labelled } from './snapshot.ts'
 

@@ -5,7 +5,7 @@
  */
 
 import type { Finding } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { Schema } from '../schema.ts'
 
 /** Returns the value without nulls and unknown fields. Mismatches are added to `findings`. */

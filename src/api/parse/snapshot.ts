@@ -1,5 +1,5 @@
 /** The objects that the configuration is made of. */
-import type { LabelSelector } from '../../core/labels.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
 import type { BFDProfileResource } from '../bfd-profile.ts'
 import type { BGPAdvertisementResource } from '../bgp-advertisement.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'

@@ -7,7 +7,7 @@ import {
   type TcpAoAlgorithm,
   type TcpAoKey,
 } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 import { entryOf, type Secrets, type WrittenSecret, withoutFinalLineBreak } from './password.ts'

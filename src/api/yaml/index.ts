@@ -14,9 +14,9 @@ import {
   type YAMLError,
   YAMLParseError,
 } from 'yaml'
-import { excerpt } from '../../core/excerpt.ts'
-import { findLookalike } from '../../core/lookalikes.ts'
-import { placeholderAdvice } from '../../core/placeholders.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
+import { findLookalike } from '../../core/text/lookalikes.ts'
+import { placeholderAdvice } from '../../core/text/placeholders.ts'
 import { repeatedLength } from './aliases.ts'
 import { excessOfTokens } from './tokens.ts'
 

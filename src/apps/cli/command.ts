@@ -1,6 +1,6 @@
 /** The form of metallbctl's commands. Parsing, `--help` and shell completion use the same description of the flags. */
 import { type ParseArgsOptionDescriptor, parseArgs } from 'node:util'
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/text/nearest.ts'
 import type { CommandName } from './summaries.ts'
 
 /** Exit codes of metallbctl. */

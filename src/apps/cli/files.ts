@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import {
   cutFile,
   type FileObject,

@@ -1,7 +1,7 @@
 /** What `status` and `get` have in common: kubectl's flags, its formats, and the bar of a pool. */
 import { stringify } from 'yaml'
 import type { Style } from '../../adapters/system/terminal.ts'
-import { type LabelTest, parseLabelSelector } from '../../core/selector-text.ts'
+import { type LabelTest, parseLabelSelector } from '../../core/kubernetes/selector-text.ts'
 import { NEARLY_FULL_PERCENT, type PoolRow } from '../../inspect/status/index.ts'
 import { type Flags, UsageError } from './command.ts'
 import { DECISION_FLAGS } from './decision-flags.ts'

@@ -1,6 +1,6 @@
 /** The layout that `status` and `diagnose` share. */
 import type { Style } from '../../adapters/system/terminal.ts'
-import { escapeControls } from '../../core/controls.ts'
+import { escapeControls } from '../../core/text/controls.ts'
 import type { Status } from '../../inspect/diagnose/index.ts'
 
 /** They differ in shape too, for pipes and for readers who do not tell the colours apart. */

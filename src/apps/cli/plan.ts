@@ -3,8 +3,8 @@
 import { print, printError, style, table } from '../../adapters/system/terminal.ts'
 import { prependText } from '../../core/announcement/index.ts'
 import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
-import { formatReason } from '../../core/reason.ts'
-import { shortList } from '../../core/words.ts'
+import { formatReason } from '../../core/reasons/reason.ts'
+import { shortList } from '../../core/text/words.ts'
 import { Failed } from '../../inspect/failed.ts'
 import {
   byNode,

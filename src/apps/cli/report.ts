@@ -1,6 +1,6 @@
 /** Prints what `explain` and `diagnose` find out about a Service, or about the Services that have an address. */
 import { print, style } from '../../adapters/system/terminal.ts'
-import { escapeControls } from '../../core/controls.ts'
+import { escapeControls } from '../../core/text/controls.ts'
 import type { Status } from '../../inspect/diagnose/index.ts'
 import { Failed } from '../../inspect/failed.ts'
 import { type AddressUse, lookUpAddress, NOT_FOR_POOLS } from '../../inspect/status/index.ts'

@@ -1,7 +1,7 @@
 /** Converts the configuration of MetalLB before 0.13: `metallbctl convert configmap` and `metallb configmaptocrs`. */
 import { stringify } from 'yaml'
 import { migrate } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { BadSource, findOldConfig, type OldConfig, parseOldConfig } from './old-config.ts'
 
 export interface SourceOptions {

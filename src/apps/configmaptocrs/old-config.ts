@@ -3,7 +3,7 @@
 import { type Document, isPair, isScalar, visit, YAMLError } from 'yaml'
 import { TYPED_FIELDS } from '../../api/index.ts'
 import { causeIn, parseYaml, valueIn, yamlWords } from '../../api/yaml/index.ts'
-import { nearest } from '../../core/nearest.ts'
+import { nearest } from '../../core/text/nearest.ts'
 
 /** The source cannot be converted. The message says why. */
 export class BadSource extends Error {}

@@ -2,7 +2,7 @@
 import { sha256 } from '../../adapters/system/hash.ts'
 import { BGP_MODES, type SecretResource } from '../../api/index.ts'
 import { type Entries, SECRET, type Settings } from '../../control/configure/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 // The folder's index would also load the YAML parser into the Job.
 import { lossFinder } from '../../inspect/plan/losses.ts'
 import { KubeError } from '../../ports/index.ts'

@@ -2,7 +2,7 @@
 import { Informers, type KubeClient } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { systemRandom as random } from '../../adapters/system/random.ts'
-import { Listeners } from '../../core/listeners.ts'
+import { Listeners } from '../../core/collections/listeners.ts'
 import type { Watches } from '../../inspect/source/index.ts'
 import { silent } from '../../ports/index.ts'
 

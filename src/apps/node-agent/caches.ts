@@ -1,6 +1,6 @@
 /** The fields that the node agent reads. Every node pays for each of them. */
 import type { EndpointSliceResource, ServiceResource } from '../../api/index.ts'
-import type { ObjectMeta } from '../../core/object.ts'
+import type { ObjectMeta } from '../../core/kubernetes/object.ts'
 
 export const keepOf = {
   service: ({ metadata, spec, status }: ServiceResource): ServiceResource => ({

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { parseAllDocuments } from 'yaml'
 import { appliedType, type Flavours } from '../../control/operator/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /** Without the objects that are installed with the operator. */
 export function readFlavours(): Flavours {

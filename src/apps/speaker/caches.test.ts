@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseEndpoints, parseNode, parseService } from '../../api/index.ts'
 import { speakerAddresses } from '../../control/speaker/membership/discovery.ts'
-import { RECORDS, recordOf } from '../../core/service-records.ts'
+import { RECORDS, recordOf } from '../../core/kubernetes/service-records.ts'
 import { keepOf } from './caches.ts'
 
 const metadata = {

@@ -13,8 +13,8 @@ import {
   services,
 } from '../../api/index.ts'
 import { stateOf } from '../../control/shared/config/index.ts'
-import type { KubeObject, ObjectMeta } from '../../core/object.ts'
-import { RECORDS } from '../../core/service-records.ts'
+import type { KubeObject, ObjectMeta } from '../../core/kubernetes/object.ts'
+import { RECORDS } from '../../core/kubernetes/service-records.ts'
 
 /** The caches that several parts read. */
 export function cachesOf(informers: Pick<Informers, 'of'>, namespace: string, node: string) {

@@ -2,7 +2,7 @@
 import { Informers } from '../../adapters/kube/index.ts'
 import { bgpSessionStates, frrConfigurations, frrNodeStates, nodes } from '../../api/index.ts'
 import { configurationName, FrrK8sDaemon, FrrK8sReports, FrrK8sSessions } from '../../control/speaker/frr-k8s/index.ts'
-import { labelValue } from '../../core/labels.ts'
+import { labelValue } from '../../core/kubernetes/labels.ts'
 import type { Task } from '../../ports/index.ts'
 import type { ComposeBackend } from './bgp-backend.ts'
 import { keepOf } from './caches.ts'

@@ -4,7 +4,7 @@ import { DataPlaneDetector, httpGet } from '../../control/shared/data-plane/inde
 import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
 import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
 import { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
-import { isKubeProxy } from '../../core/data-plane.ts'
+import { isKubeProxy } from '../../core/kubernetes/data-plane.ts'
 import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
 import { composeBlockedChecks } from './blocked-checks.ts'

@@ -3,7 +3,7 @@ import type { Informers } from '../../adapters/kube/index.ts'
 import type { LinuxHeartbeatOptions } from '../../adapters/linux/index.ts'
 import type { BgpOptions, Routes } from '../../control/speaker/bgp/index.ts'
 import type { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
-import type { Subscribe } from '../../core/listeners.ts'
+import type { Subscribe } from '../../core/collections/listeners.ts'
 import type {
   Clock,
   DatagramSocket,

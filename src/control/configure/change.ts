@@ -8,8 +8,8 @@ import {
   l2Advertisements,
   type ParseOptions,
 } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
-import type { Service } from '../../core/service.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
 
 /** Each kind refers only to kinds before it. */
 export const KINDS: readonly ResourceType[] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ipAddressPools, jobs, secrets } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type Clock, KubeError } from '../../ports/index.ts'
 import { pool, withMetadata } from '../../testing/cluster-objects.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'

@@ -1,6 +1,6 @@
 /** Makes the cluster's configuration equal that of the values. */
 import { jobs, type SecretResource, secrets } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Clock, type KubeApi, KubeError, sleep } from '../../ports/index.ts'
 import { FIELD_MANAGER, KINDS, nameOf, SECRET } from './change.ts'
 import { decide, warningsOf } from './decide.ts'

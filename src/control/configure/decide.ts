@@ -1,6 +1,6 @@
 /** The rule: no run takes an address or its last announcement from a Service, unless the user consents. */
-import type { KubeObject } from '../../core/object.ts'
-import { shortList } from '../../core/words.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { shortList } from '../../core/text/words.ts'
 import { type Change, nameOf, withEntryLabel } from './change.ts'
 import { type Edit, editsOf, formatEdit, withEdits } from './edits.ts'
 import { consentCode, type FindLosses, formatLoss, type Loss, LossRefused } from './loss.ts'

@@ -1,7 +1,7 @@
 /** What the values would make of each object. */
 import { canonicalText } from '../../core/config/index.ts'
-import { type FieldSet, managedFieldsOf } from '../../core/managed-fields.ts'
-import type { KubeObject } from '../../core/object.ts'
+import { type FieldSet, managedFieldsOf } from '../../core/kubernetes/managed-fields.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { isJson } from '../controller/webhooks/index.ts'
 import { type Change, FIELD_MANAGER, isFromValues, nameOf } from './change.ts'
 

@@ -1,7 +1,7 @@
 /** What a Service would lose, and how the user consents to it. */
-import { fnv1aOfText } from '../../core/fnv.ts'
-import { managedFieldsOf } from '../../core/managed-fields.ts'
-import type { KubeObject } from '../../core/object.ts'
+import { fnv1aOfText } from '../../core/collections/fnv.ts'
+import { managedFieldsOf } from '../../core/kubernetes/managed-fields.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { FIELD_MANAGER } from './change.ts'
 import { type Edit, formatEdit } from './edits.ts'
 

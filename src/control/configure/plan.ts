@@ -1,6 +1,6 @@
 /** The webhook checks each write among the objects that are stored then. This finds an order that it admits. */
 import { groupObjects } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { refusalsOf, sequenceFor } from '../controller/webhooks/index.ts'
 import { type Change, isFromValues, isSameObject, KINDS } from './change.ts'
 import { checkValues, InvalidValues } from './problems.ts'

@@ -2,7 +2,7 @@
 import { checkSchema, groupObjects, parseConfig } from '../../api/index.ts'
 import { formatProblem, formatWithHint, type Pool, type Problem } from '../../core/config/index.ts'
 import { type Address, rangeContains } from '../../core/ip/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { poolSequence } from '../controller/webhooks/index.ts'
 import { type Change, ENTRY_LABEL, isFromValues, isSameObject } from './change.ts'
 

@@ -10,7 +10,7 @@ import {
   type ServiceResource,
   services,
 } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { KINDS } from './change.ts'
 import type { Request } from './decide.ts'

@@ -4,7 +4,7 @@
  */
 import type { ServiceResource } from '../../api/index.ts'
 import type { Address } from '../../core/ip/index.ts'
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { Informer } from '../../ports/index.ts'
 import { addressesOf } from './frontends.ts'
 

@@ -1,6 +1,6 @@
 import type { ServiceResource } from '../../api/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
-import { handlesClass } from '../../core/service.ts'
+import { handlesClass } from '../../core/kubernetes/service.ts'
 import type { Frontend } from '../../ports/index.ts'
 
 /** None unless the Service is a load balancer of this class. */

@@ -1,8 +1,8 @@
 /** What keeps the features of the node agent from working. A lasting problem is logged once. */
 import { type AgentProblem, nodes } from '../../api/index.ts'
-import type { DataPlane } from '../../core/data-plane.ts'
-import { LastingProblems } from '../../core/lasting-problems.ts'
-import type { Reason } from '../../core/reason.ts'
+import type { DataPlane } from '../../core/kubernetes/data-plane.ts'
+import { LastingProblems } from '../../core/reasons/lasting-problems.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import {
   AVOID_DEAD_NODES_METRICS,
   type EventRecorder,

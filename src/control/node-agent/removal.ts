@@ -1,6 +1,6 @@
 /** Removes the rules when the process stops, unless another one will take them over. */
 import { daemonSets, type NodeResource, namespaces, type PodTemplate, pods } from '../../api/index.ts'
-import { anySelectorMatches, type Labels, selectorMatches } from '../../core/labels.ts'
+import { anySelectorMatches, type Labels, selectorMatches } from '../../core/kubernetes/labels.ts'
 import {
   type Clock,
   type Informer,

@@ -5,7 +5,7 @@ import {
   type DeploymentResource,
   MAX_CONDITION_MESSAGE,
 } from '../../api/index.ts'
-import { formatTimestamp } from '../../core/timestamp.ts'
+import { formatTimestamp } from '../../core/kubernetes/timestamp.ts'
 
 /** Why the resource is not installed as requested. */
 export interface InstallProblem {

@@ -1,6 +1,6 @@
 /** The objects that a MetalLB resource specifies: those of the manifests in deploy, with its settings. */
 import type { BgpBackend, MetalLBSpec, PodTemplate } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { removalBindings } from './fast-endpoint-removal.ts'
 import { removalDelayOf, withHighAvailability } from './high-availability.ts'
 import { APPLIED, appliedType } from './kinds.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpAdvertisements, type DaemonSetResource, daemonSets } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
 import { installed, NAMESPACE as namespace } from '../../testing/operator-setup.ts'
 import { downgradeOf } from './downgrade.ts'

@@ -1,7 +1,7 @@
 /** Finds what would be lost if the operator replaced a newer release, of upstream or ours. */
 import { configurationKinds, type DaemonSetResource, droppedFields, metalLBs } from '../../api/index.ts'
-import { type FieldSet, managedFieldsOf } from '../../core/managed-fields.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
+import { type FieldSet, managedFieldsOf } from '../../core/kubernetes/managed-fields.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { InstallProblem } from './conditions.ts'
 import { FRR_K8S } from './desired.ts'

@@ -3,7 +3,7 @@
  * with the operator, which may bind them.
  */
 import type { MetalLBSpec } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 const GROUP = 'rbac.authorization.k8s.io'
 const REMOVAL = 'metallb-system:fast-endpoint-removal'

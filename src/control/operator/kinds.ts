@@ -7,7 +7,7 @@ import {
   services,
   validatingWebhookConfigurations,
 } from '../../api/index.ts'
-import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
+import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/kubernetes/object.ts'
 import { clusterRoleBindings, isRemovalBinding } from './fast-endpoint-removal.ts'
 
 const podDisruptionBudgets: ResourceType = {

@@ -3,7 +3,7 @@
  * ports as it starts, and would end the sessions of all nodes at once.
  */
 import type { DaemonSetResource, PodAffinityTerm } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /**
  * Kubernetes counts the Pod templates of a DaemonSet in this annotation, and gives each Pod its number in this label.

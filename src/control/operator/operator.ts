@@ -9,8 +9,14 @@ import {
   metalLBs,
   namespaces,
 } from '../../api/index.ts'
-import { Subscriptions } from '../../core/listeners.ts'
-import { apiVersionOf, type KubeObject, type OwnerReference, objectKey, type ResourceType } from '../../core/object.ts'
+import { Subscriptions } from '../../core/collections/listeners.ts'
+import {
+  apiVersionOf,
+  type KubeObject,
+  type OwnerReference,
+  objectKey,
+  type ResourceType,
+} from '../../core/kubernetes/object.ts'
 import type { Clock, Informer, KubeApi, Logger, Task } from '../../ports/index.ts'
 import { WorkQueue } from '../shared/queue.ts'
 import {

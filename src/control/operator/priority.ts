@@ -4,7 +4,7 @@
  * a full node it would evict a Pod, and the operator may not read Pods to look for room.
  */
 import type { DaemonSetResource, MetalLBSpec } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { withSettings } from './pods.ts'

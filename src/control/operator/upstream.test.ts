@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { daemonSets, deployments, secrets } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
 import { NAMESPACE as namespace, OperatorSetup } from '../../testing/operator-setup.ts'
 import { takeOverFields } from './upstream.ts'

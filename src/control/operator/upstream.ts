@@ -1,7 +1,7 @@
 /** Takes over what upstream's operator has installed. */
 import { type DaemonSetResource, daemonSets, deployments, secrets } from '../../api/index.ts'
-import { type FieldSet, type ManagedFields, managedFieldsOf } from '../../core/managed-fields.ts'
-import type { KubeObject, ObjectRef, ResourceType } from '../../core/object.ts'
+import { type FieldSet, type ManagedFields, managedFieldsOf } from '../../core/kubernetes/managed-fields.ts'
+import type { KubeObject, ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { FRR_K8S, MANAGED_BY } from './desired.ts'
 import { orUndefined } from './requests.ts'

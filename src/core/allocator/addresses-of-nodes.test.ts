@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { aPool, aService } from '../../testing/cluster-state.ts'
 import type { Pool } from '../config/index.ts'
 import { formatAddress } from '../ip/index.ts'
-import { LAST_IPS_ANNOTATION, type Service } from '../service.ts'
+import { LAST_IPS_ANNOTATION, type Service } from '../kubernetes/service.ts'
 import { Allocator, clusterUseProblems, reconcileService, type UsedRange } from './index.ts'
 
 const [FIRST, SECOND] = ['192.0.2.16', '192.0.2.17']

@@ -1,9 +1,9 @@
 /** Which pools serve which Services. */
 import type { Pool, ServiceAllocation } from '../config/index.ts'
-import { formatSelector, type LabelSelector, selects } from '../labels.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
-import { shortList } from '../words.ts'
+import { formatSelector, type LabelSelector, selects } from '../kubernetes/labels.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import { poolReason } from './refusal.ts'
 
 /** An open pool admits every Service. */

@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import type { Allocator } from './allocator.ts'
 import { inRequestedFamilies } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'

@@ -1,4 +1,4 @@
-import { byAge, type Service } from '../service.ts'
+import { byAge, type Service } from '../kubernetes/service.ts'
 import type { Allocator } from './allocator.ts'
 import { choiceOf } from './request.ts'
 import { canReturn } from './returning.ts'

@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { hasBothFamilies, shownIngress } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'

@@ -4,9 +4,9 @@
  */
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import type { Service } from '../service.ts'
-import { shortList } from '../words.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import { isBuggy, rangeCapacity } from './capacity.ts'
 import { portNames } from './share.ts'
 import { FOREIGN_SERVICE, isForeign } from './tenants.ts'

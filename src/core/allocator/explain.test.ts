@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import { formatAddress, parseAddress } from '../ip/index.ts'
-import { formatReason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { formatReason } from '../reasons/reason.ts'
 import { Allocator, explainAllocation, reconcileService, restoreAllocations } from './index.ts'
 
 function serviceOf(name: string, rest: Partial<Service> = {}): Service {

@@ -1,8 +1,8 @@
 /** Compares what a Service would hold with what others already hold on the same address. */
 import type { Pool } from '../config/index.ts'
 import type { Address } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { AllocationRefusal } from './refusal.ts'
 import {
   namespaceReason,

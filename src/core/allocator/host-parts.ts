@@ -4,6 +4,9 @@
  */
 import type { Pool } from '../config/index.ts'
 import { type Address, type Family, formatAddress, sameAddress } from '../ip/index.ts'
+import type { Ingress, Service } from '../kubernetes/service.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
+import { formatTimestamp } from '../kubernetes/timestamp.ts'
 import {
   describePrefixes,
   followsLink,
@@ -13,10 +16,7 @@ import {
   poolHas,
   withNetwork,
 } from '../link-prefix/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Ingress, Service } from '../service.ts'
-import { recordOf } from '../service-records.ts'
-import { formatTimestamp } from '../timestamp.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { UsedRange } from './cluster-use.ts'
 import { shownIngress } from './ingress.ts'
 import { poolReason } from './refusal.ts'

@@ -1,6 +1,6 @@
 /** What the status of a Service shows. */
 import { type Address, sameAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import type { FamilyRequest } from './request.ts'
 
 /** The addresses in the status. Undefined for entries that are not addresses. */

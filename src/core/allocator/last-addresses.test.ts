@@ -12,7 +12,7 @@ import {
 } from '../../testing/allocator.ts'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
-import { LAST_IPS_ANNOTATION, type Service } from '../service.ts'
+import { LAST_IPS_ANNOTATION, type Service } from '../kubernetes/service.ts'
 import { allocationOrder, explainAllocation, reconcileService } from './index.ts'
 
 const a = poolOf('a', ['10.0.0.0/30'])

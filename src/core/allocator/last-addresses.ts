@@ -1,7 +1,7 @@
 /** The record of a Service's last addresses. Tenants can supply it, so it is a preference and grants nothing. */
 import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
-import { recordOf } from '../service-records.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
 import { shownIngress } from './ingress.ts'
 import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 

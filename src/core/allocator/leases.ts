@@ -1,7 +1,7 @@
 /** Pools whose IPv4 addresses a DHCP server hands out. A Service gets only an address that is leased. */
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { useAt } from './holding.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import { requestedAddresses } from './request.ts'

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { poolOf } from '../../testing/service-setup.ts'
 import type { Pool, Reservation } from '../config/index.ts'
 import { formatAddress, parseAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { AllocationRefusal, Allocator, reconcileService, restoreAllocations } from './index.ts'
 
 function reserve(text: string, owner?: string): Reservation {

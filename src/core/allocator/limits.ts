@@ -2,10 +2,10 @@
  * Free addresses that a Service may still not have: reservations, quarantine and quotas. A pool has none of them by
  * default.
  */
-import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { excerpt } from '../text/excerpt.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { Place, PoolState } from './table.ts'
 import { FOREIGN_SERVICE, isForeign, nameForTenant } from './tenants.ts'

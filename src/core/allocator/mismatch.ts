@@ -1,7 +1,7 @@
 /** Explains why requested addresses do not match the families of the Service. */
 import { type Address, type Family, formatAddress } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import type { FamilyRequest } from './request.ts'
 
 const NAMES: Readonly<Record<Family, string>> = { ipv4: 'IPv4', ipv6: 'IPv6' }

@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { type Address, type Family, formatAddress, parseAddress } from '../ip/index.ts'
-import { anySelectorMatches } from '../labels.ts'
-import { byAge, type Service } from '../service.ts'
+import { anySelectorMatches } from '../kubernetes/labels.ts'
+import { byAge, type Service } from '../kubernetes/service.ts'
 import { Allocator, allocationOrder, reconcileService, restoreAllocations } from './index.ts'
 
 const CATALOGUE: readonly Pool[] = [

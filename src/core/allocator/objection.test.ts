@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { address, allocatorOf, annotated, range, type ServiceChange, service } from '../../testing/allocator.ts'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
-import { formatReason } from '../reason.ts'
+import { formatReason } from '../reasons/reason.ts'
 import { AllocationRefusal } from './index.ts'
 
 const POOL = 'IPAddressPool metallb-system/p'

@@ -1,9 +1,9 @@
 /** Checks whether a Service may hold certain addresses. */
 
 import { type Address, formatAddress } from '../ip/index.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { hostPartOf } from '../link-prefix/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import type { Service } from '../service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import { admissionRefusal } from './admission.ts'
 import { sharingObjection, useAt } from './holding.ts'
 import { leaseObjection } from './leases.ts'

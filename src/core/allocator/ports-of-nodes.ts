@@ -1,6 +1,6 @@
 /** The ports that a Service must not take from a node by chance, in a pool that has only addresses of nodes. */
 import type { Pool } from '../config/index.ts'
-import { type Reason, worded } from '../reason.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import { poolReason } from './refusal.ts'
 
 /** kube-proxy would send their connections to the Service's Pods, which locks people out of the node or the cluster. */

@@ -1,5 +1,5 @@
-import type { AllocationCode, Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { AllocationCode, Reason } from '../reasons/reason.ts'
 import type { AllocationResult } from './result.ts'
 import type { ResultBuilder } from './result-builder.ts'
 

@@ -5,7 +5,7 @@ import { allocatorOf, annotated, dualStack, range, type ServiceChange, service }
 import { poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { formatAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { type AllocationResult, type ReconcileOptions, reconcileService } from './index.ts'
 
 const BLUE = poolOf('blue', ['10.0.0.1-10.0.0.2', 'fd00::1/128'])

@@ -1,8 +1,8 @@
 /** Decides which addresses a Service should have, from its spec and status and from what is assigned already. */
 import type { Address } from '../ip/index.ts'
-import type { AllocationCode, Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
-import { recordOf } from '../service-records.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
+import type { AllocationCode, Reason } from '../reasons/reason.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Reason } from '../reason.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { AllocationRefusal } from './index.ts'
 
 const refusalWith = (...messages: string[]) =>

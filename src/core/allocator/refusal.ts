@@ -1,6 +1,6 @@
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import { type AllocationCode, formatReason, type Reason, type ReasonCode } from '../reason.ts'
+import { type AllocationCode, formatReason, type Reason, type ReasonCode } from '../reasons/reason.ts'
 
 /**
  * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only

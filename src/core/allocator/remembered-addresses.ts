@@ -1,6 +1,6 @@
 import type { Address } from '../ip/index.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { hostPartOf } from '../link-prefix/index.ts'
-import type { Service } from '../service.ts'
 import { lastAddresses } from './last-addresses.ts'
 import { PoolTable } from './table.ts'
 

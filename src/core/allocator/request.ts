@@ -1,7 +1,7 @@
 /** What a Service requests: families, addresses, a pool. */
 import { type Address, type Family, parseAddress, sameAddress } from '../ip/index.ts'
-import { placeholderAdvice } from '../placeholders.ts'
-import { annotationOf, type Service } from '../service.ts'
+import { annotationOf, type Service } from '../kubernetes/service.ts'
+import { placeholderAdvice } from '../text/placeholders.ts'
 import { AllocationRefusal, refuse } from './refusal.ts'
 import { quote, quoteList } from './text.ts'
 

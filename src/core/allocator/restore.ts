@@ -1,6 +1,6 @@
 import type { Address } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { withHostParts } from './host-parts.ts'
 import { AllocationRefusal } from './refusal.ts'

@@ -1,5 +1,5 @@
 import type { Address } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Need } from './refusal.ts'
 
 export interface ServiceEvent {

@@ -1,7 +1,7 @@
 /** Whether a Service without an address gets its last one again. */
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { choiceOf, familyRequestOf, requestedPool } from './request.ts'

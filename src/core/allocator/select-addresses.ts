@@ -1,6 +1,6 @@
-import { excerpt } from '../excerpt.ts'
 import type { Address } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { excerpt } from '../text/excerpt.ts'
 import type { Allocator } from './allocator.ts'
 import { unknownPrefix } from './host-parts.ts'
 import { familyMismatch } from './mismatch.ts'

@@ -1,9 +1,9 @@
 /** Chooses pool and addresses for a Service that holds none. */
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
-import { shortList } from '../words.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { unknownPrefix } from './host-parts.ts'
 import { firstUnshared, firstUsable } from './leases.ts'

@@ -1,9 +1,9 @@
 /** Which Services may share an address. */
 import type { Pool } from '../config/index.ts'
-import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import { type AllocationCode, type Reason, type Wording, worded } from '../reason.ts'
-import { annotationOf, type Service } from '../service.ts'
+import { annotationOf, type Service } from '../kubernetes/service.ts'
+import { type AllocationCode, type Reason, type Wording, worded } from '../reasons/reason.ts'
+import { excerpt } from '../text/excerpt.ts'
 import { poolReason } from './refusal.ts'
 import { causedBy, isForeign } from './tenants.ts'
 import { quote } from './text.ts'

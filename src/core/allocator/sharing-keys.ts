@@ -1,6 +1,6 @@
 import { type Address, type Family, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { holdingOf } from './holding.ts'
 import { choiceOf, firstOfEachFamily } from './request.ts'
 import { type SharingRules, shareKeyOf, sharesWith, sharingReason } from './share.ts'

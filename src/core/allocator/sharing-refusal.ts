@@ -1,9 +1,9 @@
 /** Why a Service that finds its pools full cannot join the address of its sharing key. */
 import type { Pool } from '../config/index.ts'
 import { type Family, formatAddress } from '../ip/index.ts'
-import { objectKey } from '../object.ts'
-import { type Reason, worded, wordingOf } from '../reason.ts'
-import type { Service } from '../service.ts'
+import { objectKey } from '../kubernetes/object.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { type Reason, worded, wordingOf } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { AllocationRefusal } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'

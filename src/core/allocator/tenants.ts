@@ -1,6 +1,6 @@
 /** The events and conditions of a Service name no Service of another namespace, and no such namespace. */
-import type { Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 
 export const FOREIGN_SERVICE = 'a Service in another namespace'
 

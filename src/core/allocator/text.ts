@@ -1,6 +1,6 @@
 /** Quotes text as upstream does in events and errors. */
-import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
+import { excerpt } from '../text/excerpt.ts'
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',

@@ -1,6 +1,6 @@
 /** The order in which Services came to an address. When they can share it no longer, the earlier one keeps it. */
 import type { Address, Family } from '../ip/index.ts'
-import { byAge, type Service } from '../service.ts'
+import { byAge, type Service } from '../kubernetes/service.ts'
 import { firstOfEachFamily } from './request.ts'
 import type { Holding, Turns, Use } from './space.ts'
 

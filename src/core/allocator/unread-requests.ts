@@ -1,8 +1,8 @@
 /** Requests for an address that are written where MetalLB does not take them as one. */
 import type { Finding, Pool } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import { annotationOf, type Service } from '../service.ts'
+import { annotationOf, type Service } from '../kubernetes/service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 
 type PoolAt = (address: Address) => Pool | undefined
 

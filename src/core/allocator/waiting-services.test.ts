@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { allocate, allocatorOf, annotated, dualStack, range, service } from '../../testing/allocator.ts'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import type { Allocator } from './index.ts'
 
 const FULL = [service('four', { ips: ['10.0.0.1'] }), service('six', { ips: ['fd00::1'] })]

@@ -1,5 +1,5 @@
 import type { Family } from '../ip/index.ts'
-import { byAge, type Service } from '../service.ts'
+import { byAge, type Service } from '../kubernetes/service.ts'
 import { admits } from './admission.ts'
 import type { LeaseWish } from './leases.ts'
 import type { Need } from './refusal.ts'

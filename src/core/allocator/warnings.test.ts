@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aPool, aService } from '../../testing/cluster-state.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { Allocator, clusterUseProblems, reconcileService, type UsedRange } from './index.ts'
 
 const pool = aPool({ entries: ['192.0.2.10-192.0.2.20'] })

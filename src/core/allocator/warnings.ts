@@ -1,8 +1,8 @@
 /** What is probably a mistake in a Service, although it may get an address. */
-import { unknownAnnotations } from '../annotation-names.ts'
 import type { Address } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import type { Service } from '../service.ts'
+import { unknownAnnotations } from '../kubernetes/annotation-names.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { clusterUseWarning } from './cluster-use.ts'
 import { heldAs } from './host-parts.ts'

@@ -1,10 +1,10 @@
 /** Whether a Service has anything to announce at all, by any protocol. */
 import type { Config, Pool } from '../config/index.ts'
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import type { Service } from '../kubernetes/service.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
 import { addressesToAnnounce, poolHas } from '../link-prefix/index.ts'
-import type { AnnouncementCode, Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
-import { recordOf } from '../service-records.ts'
+import type { AnnouncementCode, Reason } from '../reasons/reason.ts'
 
 /** A Service whose addresses are valid and lie in one pool. */
 export interface Admitted {

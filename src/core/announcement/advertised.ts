@@ -1,7 +1,7 @@
 /** Whether any advertisement selects a Service. The controller can tell this without knowing nodes. */
 import type { Config } from '../config/index.ts'
-import { selects } from '../labels.ts'
-import type { Reason } from '../reason.ts'
+import { selects } from '../kubernetes/labels.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { type Admitted, objectOf } from './admission.ts'
 
 /** Why no node will announce the Service by any protocol; undefined if an advertisement selects it. */

@@ -1,7 +1,7 @@
 /** Which routers get the routes of a Service from which nodes. */
+import { memoizedByName } from '../collections/memoized.ts'
 import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
-import { selects } from '../labels.ts'
-import { memoizedByName } from '../memoized.ts'
+import { selects } from '../kubernetes/labels.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { nodeAddressesIn } from './node-addresses.ts'

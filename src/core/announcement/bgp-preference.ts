@@ -1,7 +1,7 @@
 /** Whether a node that can announce a Service by BGP leaves its traffic to better nodes. */
 import type { BgpAdvertisement } from '../config/index.ts'
-import { objectKey } from '../object.ts'
-import type { Reason } from '../reason.ts'
+import { objectKey } from '../kubernetes/object.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
 import type { SharedRoute } from './bgp-sharing.ts'

@@ -1,8 +1,8 @@
 /** Which nodes send the route of an address whose Services need a common node. A route attracts all of its ports. */
+import { memoized } from '../collections/memoized.ts'
 import type { Config } from '../config/index.ts'
-import { selects } from '../labels.ts'
-import { memoized } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
+import { selects } from '../kubernetes/labels.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
 import type { ClusterState } from './cluster-state.ts'

@@ -2,11 +2,11 @@
  * What differs between two states of the cluster, apart from Services and endpoints. Whatever a decision reads from
  * `ClusterState` must be compared here.
  */
+import { memoized } from '../collections/memoized.ts'
 import { type Config, canonicalText, type Pool } from '../config/index.ts'
 import { type Address, type Prefix, parsePrefix, prefixOf } from '../ip/index.ts'
-import { selectedKeys } from '../labels.ts'
-import { memoized } from '../memoized.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../service.ts'
+import { selectedKeys } from '../kubernetes/labels.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../kubernetes/service.ts'
 import { poolOf } from './admission.ts'
 import { mayShareRoutes } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'

@@ -1,7 +1,7 @@
 import type { Config } from '../config/index.ts'
 import type { Hash } from '../election/index.ts'
 import type { Address } from '../ip/index.ts'
-import type { Endpoint, Node, Service } from '../service.ts'
+import type { Endpoint, Node, Service } from '../kubernetes/service.ts'
 import type { Minority } from './majority.ts'
 import type { NodeReport } from './node-report.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Address, parseAddress, parsePrefix } from '../ip/index.ts'
-import type { ReasonCode } from '../reason.ts'
+import type { ReasonCode } from '../reasons/reason.ts'
 import { type Announcement, announceOn, diffAnnouncement, type NotAnnounced, presentInterfaces } from './index.ts'
 
 const eth0 = { name: 'eth0', usable: true }

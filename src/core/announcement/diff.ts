@@ -1,6 +1,6 @@
 /** The steps from what one protocol announces for a Service to what it should announce. */
 import { type Address, sameAddress } from '../ip/index.ts'
-import type { Reason, ReasonCode } from '../reason.ts'
+import type { Reason, ReasonCode } from '../reasons/reason.ts'
 import { routeKey, type ServiceRoute } from './bgp.ts'
 import type { Dependency } from './dependency.ts'
 

@@ -1,7 +1,7 @@
 /** Whether traffic should leave a node while it still forwards: maintenance (RFC 8326). */
 import { type Community, compareCommunities, formatCommunity } from '../config/index.ts'
-import type { Reason } from '../reason.ts'
-import { DRAIN_LABEL, type Node } from '../service.ts'
+import { DRAIN_LABEL, type Node } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { AnnouncementOptions, ClusterState } from './cluster-state.ts'
 
 /** "GRACEFUL_SHUTDOWN", RFC 8326 section 4.1. */

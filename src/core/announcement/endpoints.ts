@@ -1,5 +1,5 @@
 import { parseAddress } from '../ip/index.ts'
-import type { Endpoint } from '../service.ts'
+import type { Endpoint } from '../kubernetes/service.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 

@@ -1,6 +1,6 @@
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import { handlesClass, type Service } from '../service.ts'
+import { handlesClass, type Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { type Admission, type Admitted, admit, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { Layer2Planner } from './layer2.ts'

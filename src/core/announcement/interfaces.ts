@@ -1,7 +1,7 @@
 import type { L2Advertisement } from '../config/index.ts'
 import type { Address } from '../ip/index.ts'
 import { formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { AnnouncedAs } from './diff.ts'
 
 export interface LocalInterface {

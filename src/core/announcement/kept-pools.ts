@@ -1,5 +1,5 @@
 import type { Config, Pool } from '../config/index.ts'
-import { handlesClass, type Service } from '../service.ts'
+import { handlesClass, type Service } from '../kubernetes/service.ts'
 import { admit, poolOf } from './admission.ts'
 import type { AnnouncementOptions } from './cluster-state.ts'
 

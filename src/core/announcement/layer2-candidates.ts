@@ -1,7 +1,7 @@
 /** The candidates of one election, which all Services that share an address have in common. */
 import type { Address } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import { copyOf, recordOf } from '../service-records.ts'
+import { copyOf, recordOf } from '../kubernetes/service-records.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
 import { ndpRules } from './ndp-links.ts'

@@ -1,8 +1,8 @@
 /** The reasons why a node announces a Service by layer 2, or does not. */
 import type { L2Advertisement } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason, ReasonCode } from '../reason.ts'
-import { counted } from '../words.ts'
+import type { Reason, ReasonCode } from '../reasons/reason.ts'
+import { counted } from '../text/words.ts'
 import { objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, nodeReasons, selectedInterfaces } from './eligibility.ts'

@@ -9,7 +9,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/cluster-state.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { type ClusterState, explainLayer2 } from './index.ts'
 
 const exclude = { 'node.kubernetes.io/exclude-from-external-load-balancers': 'false' }

@@ -1,4 +1,5 @@
 /** Which node announces a Service by layer 2. */
+import { memoized } from '../collections/memoized.ts'
 import {
   betterCandidates,
   type Election,
@@ -10,10 +11,9 @@ import {
   type Winners,
 } from '../election/index.ts'
 import { formatAddress } from '../ip/index.ts'
+import { byAge, handlesClass } from '../kubernetes/service.ts'
 import { followsLink, hostPartOf } from '../link-prefix/index.ts'
-import { memoized } from '../memoized.ts'
-import type { Reason, ReasonCode } from '../reason.ts'
-import { byAge, handlesClass } from '../service.ts'
+import type { Reason, ReasonCode } from '../reasons/reason.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'

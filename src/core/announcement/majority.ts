@@ -1,4 +1,4 @@
-import type { Reason } from '../reason.ts'
+import type { Reason } from '../reasons/reason.ts'
 
 /** A node sees so few speakers that the others may run on the other side of a network partition. */
 export interface Minority {

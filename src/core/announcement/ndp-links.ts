@@ -2,10 +2,10 @@
  * The preference for nodes that can do NDP. That takes a link-local address: without one, Linux does not even resolve
  * the next hop of a reply that it forwards, so it would not help to answer from another address.
  */
+import { memoized } from '../collections/memoized.ts'
 import { type Address, parsePrefix, prefixOf } from '../ip/index.ts'
-import { shortenName } from '../labels.ts'
-import { memoized } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
+import { shortenName } from '../kubernetes/labels.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, selectedInterfaces } from './eligibility.ts'
 import { hasSpeakersUpTo040, type NodeReport } from './node-report.ts'

@@ -8,7 +8,7 @@ import {
   OWNER_ANNOTATION,
   PREFERRED_NODE_ANNOTATION,
   type Service,
-} from '../service.ts'
+} from '../kubernetes/service.ts'
 import { type Admitted, admit, type ClusterState, explainLayer2, Layer2Planner, type NodeReport } from './index.ts'
 
 const PLAIN = aClusterState({})

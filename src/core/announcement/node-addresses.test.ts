@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '../../testing/cluster-state.ts'
 import { formatAddress, formatPrefix, parseAddress } from '../ip/index.ts'
-import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../service.ts'
+import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import {
   type Admitted,
   admit,

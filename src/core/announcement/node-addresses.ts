@@ -2,14 +2,14 @@
  * The preference for the node that has a Service's address on an interface. Its kernel answers ARP and NDP in any case,
  * so any other owner would compete with it, and would also attract the traffic to the node's own ports.
  */
+import { memoized } from '../collections/memoized.ts'
+import { groupBy } from '../collections/sets.ts'
 import type { Config } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
+import type { Node } from '../kubernetes/service.ts'
 import { poolHas } from '../link-prefix/index.ts'
-import { memoized } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
-import type { Node } from '../service.ts'
-import { groupBy } from '../sets.ts'
-import { shortList } from '../words.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Rule } from './preferences.ts'
 

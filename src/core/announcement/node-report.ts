@@ -1,5 +1,5 @@
 /** What a speaker tells the others about its node, so that all of them decide the same. */
-import { shortenName } from '../labels.ts'
+import { shortenName } from '../kubernetes/labels.ts'
 
 /**
  * Whether the node forwards Service traffic, by kube-proxy's health port.

@@ -11,7 +11,7 @@ import {
 } from '../../testing/cluster-state.ts'
 import { FIRST, followingPool } from '../../testing/link-prefix.ts'
 import { parseAddress } from '../ip/index.ts'
-import { DRAIN_LABEL } from '../service.ts'
+import { DRAIN_LABEL } from '../kubernetes/service.ts'
 import { type Admitted, admit, Layer2Planner, type NodeReport, NodeSubnets, PreviousOwnerPlanner } from './index.ts'
 
 const V4 = '192.168.1.0/24'

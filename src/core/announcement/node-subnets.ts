@@ -1,9 +1,9 @@
 /** The preference for nodes that have a working link in an address's subnet. */
+import { memoized } from '../collections/memoized.ts'
 import { type Address, type Family, parsePrefix, prefixOf } from '../ip/index.ts'
 import { followsLink } from '../link-prefix/index.ts'
-import { memoized } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
-import { shortList } from '../words.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
 import type { NodeReport } from './node-report.ts'

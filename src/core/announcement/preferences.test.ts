@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { aClusterState, aNode, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
 import { formatCommunity } from '../config/index.ts'
 import { parseAddress } from '../ip/index.ts'
-import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../service.ts'
+import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import {
   type Admitted,
   admit,

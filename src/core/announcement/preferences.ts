@@ -1,7 +1,7 @@
 /** Rules that pass a candidate over for a better one. No rule removes the last candidate. */
-import { memoized } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
-import { PREFERRED_NODE_ANNOTATION, type Service } from '../service.ts'
+import { memoized } from '../collections/memoized.ts'
+import { PREFERRED_NODE_ANNOTATION, type Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { drainOf } from './drain.ts'

@@ -1,7 +1,7 @@
 /** Finds the previous owners of an address whose kernels may still forward, for a quiet takeover. */
-import { memoized, memoizedByName } from '../memoized.ts'
-import type { Reason } from '../reason.ts'
-import type { Node } from '../service.ts'
+import { memoized, memoizedByName } from '../collections/memoized.ts'
+import type { Node } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { Layer2Planner } from './layer2.ts'

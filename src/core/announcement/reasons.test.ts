@@ -12,8 +12,8 @@ import {
   type Scenario,
 } from '../../testing/cluster-state.ts'
 import type { BgpAdvertisement } from '../config/index.ts'
-import { formatReason, type Reason } from '../reason.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
+import { formatReason, type Reason } from '../reasons/reason.ts'
 import {
   type Admitted,
   admit,

@@ -2,8 +2,8 @@
 import { type ConfiguredPeer, familiesOf, type Pool } from '../config/index.ts'
 import { BITS, FAMILY_NAMES, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
 import { rangesInUse } from '../link-prefix/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import { shortList } from '../words.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import type { Admitted } from './admission.ts'
 
 /** What the warnings need to know of a route. */

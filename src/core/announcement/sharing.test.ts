@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { aClusterState, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
 import { formatAddress } from '../ip/index.ts'
-import type { Service } from '../service.ts'
+import type { Service } from '../kubernetes/service.ts'
 import { explainLayer2 } from './index.ts'
 
 const shared = { annotations: { 'metallb.io/allow-shared-ip': 'k' } }

@@ -1,7 +1,7 @@
 /** Services that share addresses, and the nodes that serve them together although their Pods differ. */
 import { formatAddress } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
-import { byAge, handlesClass, type Service } from '../service.ts'
+import { byAge, handlesClass, type Service } from '../kubernetes/service.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import { type Admitted, admit, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Preferences, Rule } from './preferences.ts'

@@ -10,7 +10,7 @@ import {
   type Scenario,
 } from '../../testing/cluster-state.ts'
 import type { BgpAdvertisement } from '../config/index.ts'
-import { EXCLUDE_LABEL } from '../service.ts'
+import { EXCLUDE_LABEL } from '../kubernetes/service.ts'
 import { type Admitted, admit, decideBgp, Layer2Planner } from './index.ts'
 
 const labelled = (...names: string[]) =>

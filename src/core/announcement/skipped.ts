@@ -1,6 +1,6 @@
 /** Services that no node announces only because of a label, e.g. in a cluster with control plane nodes only. */
-import type { Reason } from '../reason.ts'
-import { EXCLUDE_LABEL } from '../service.ts'
+import { EXCLUDE_LABEL } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
 
 export function isExclusion({ code }: Reason): boolean {
   return code === 'nodeLabeledExcludeBalancers'

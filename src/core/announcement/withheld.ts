@@ -4,7 +4,7 @@
  * agree on the winner.
  */
 import { type Address, formatAddress } from '../ip/index.ts'
-import { type Reason, worded } from '../reason.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { nodeAddressesIn } from './node-addresses.ts'

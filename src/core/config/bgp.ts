@@ -1,6 +1,6 @@
 /** The BGP part of the configuration in force. */
 import type { Address, Family } from '../ip/index.ts'
-import type { LabelSelector } from '../labels.ts'
+import type { LabelSelector } from '../kubernetes/labels.ts'
 import type { Community } from './community.ts'
 import type { TcpAoKey } from './tcp-key.ts'
 

@@ -1,5 +1,5 @@
 /** BGP communities: RFC 1997 (standard) and RFC 8092 (large). */
-import { excerpt } from '../excerpt.ts'
+import { excerpt } from '../text/excerpt.ts'
 
 export type Community =
   | { readonly kind: 'standard'; readonly parts: readonly [number, number] }

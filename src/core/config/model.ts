@@ -1,6 +1,6 @@
 /** The configuration in force. Immutable. `api/parse` creates it, and `sameConfig` compares it. */
 import type { Prefix, Range } from '../ip/index.ts'
-import type { LabelSelector } from '../labels.ts'
+import type { LabelSelector } from '../kubernetes/labels.ts'
 import type { BgpConfig } from './bgp.ts'
 
 /** Which Services may use a pool (`spec.serviceAllocation`). */

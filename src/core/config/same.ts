@@ -1,5 +1,5 @@
 /** Whether two configurations mean the same. */
-import { memoized } from '../memoized.ts'
+import { memoized } from '../collections/memoized.ts'
 import type { Config } from './model.ts'
 
 /** Lists whose order matters: a pool assigns the addresses of its first entry first. */

@@ -1,7 +1,7 @@
 /** A DHCP lease of a Service, as the cluster stores it. All times are milliseconds since 1970. */
 import type { KnownLease } from '../allocator/index.ts'
 import { type Address, formatAddress, type Mac } from '../ip/index.ts'
-import { formatTimestamp } from '../timestamp.ts'
+import { formatTimestamp } from '../kubernetes/timestamp.ts'
 
 /** How the DHCP server knows a client. It is the same on every node, so any of them can renew the lease. */
 export interface ClientIdentity {

@@ -1,6 +1,6 @@
 /** Which node answers for an address. Every speaker computes the same result. */
+import { memoized } from '../collections/memoized.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import { memoized } from '../memoized.ts'
 import type { Hash } from './hash.ts'
 
 export interface Election {

@@ -1,5 +1,5 @@
+import { memoized } from '../collections/memoized.ts'
 import { formatAddress } from '../ip/index.ts'
-import { memoized } from '../memoized.ts'
 import type { Hash } from './hash.ts'
 import { bestScored, type Election, keptOwner, winnerOf } from './order.ts'
 

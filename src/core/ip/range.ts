@@ -1,5 +1,5 @@
 /** Address ranges and prefixes. Both ends belong to a range. */
-import { excerpt } from '../excerpt.ts'
+import { excerpt } from '../text/excerpt.ts'
 import { type Address, BITS, type Family, formatAddress, parseAddress } from './address.ts'
 
 export interface Range {

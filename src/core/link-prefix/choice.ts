@@ -1,8 +1,8 @@
 /** Decides which prefix of its link a pool has. */
 import type { LinkPrefix, Pool } from '../config/index.ts'
 import { formatPrefix, parsePrefix, prefixRange, type Range } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import { shortList } from '../words.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import { followsLink, rangesInUse, rangeUnder } from './addresses.ts'
 import { endOf, type LinkReport, type PrefixInUse, type PrefixStatus } from './model.ts'
 import { Votes } from './votes.ts'

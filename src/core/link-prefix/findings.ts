@@ -1,8 +1,8 @@
 /** What an administrator should know about the prefix of a pool. Events and `metallbctl diagnose` print it. */
 import type { LinkPrefix } from '../config/index.ts'
-import type { Reason } from '../reason.ts'
-import { formatTimestamp } from '../timestamp.ts'
-import { shortList } from '../words.ts'
+import { formatTimestamp } from '../kubernetes/timestamp.ts'
+import type { Reason } from '../reasons/reason.ts'
+import { shortList } from '../text/words.ts'
 import { formatNetwork } from './addresses.ts'
 import type { ObjectionCode, PrefixChoice, PrefixInput } from './choice.ts'
 

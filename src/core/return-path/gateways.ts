@@ -1,6 +1,6 @@
 /** Gateways that an administrator names in an annotation of the Node. */
-import { excerpt } from '../excerpt.ts'
 import { type Address, isOnLink, parseAddress, sameAddress } from '../ip/index.ts'
+import { excerpt } from '../text/excerpt.ts'
 import type { KernelInterface, ReturnPathProblem } from './model.ts'
 
 /** Comma-separated addresses, each with an optional interface: `192.0.2.1, fe80::1%eth1`. */

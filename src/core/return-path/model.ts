@@ -1,5 +1,5 @@
 import type { Address, Family, Mac, Prefix } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason } from '../reasons/reason.ts'
 
 export type ReturnPathProblem = Reason<
   'clash' | 'invalidGateway' | 'kernelError' | 'reversePathFilter' | 'tooManyRouters' | 'unknownRouter'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { object } from '../../testing/cluster-objects.ts'
 import { fitInto, knownSecrets, leaksIn, Pseudonyms, redactObject, redactText, withoutSecrets } from './index.ts'
 

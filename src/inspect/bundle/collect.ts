@@ -1,6 +1,6 @@
 /** Collects the files of a bug report from a running cluster. */
 import { stringify } from 'yaml'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../../speaker-api/index.ts'
 import { diagnoseService, gatherAbout } from '../diagnose/index.ts'

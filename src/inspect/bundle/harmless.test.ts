@@ -1,7 +1,7 @@
 /** Secrets that no pattern describes, in every place that a bundle has. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { object } from '../../testing/cluster-objects.ts'
 import * as bundle from './index.ts'
 

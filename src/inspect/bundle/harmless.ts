@@ -3,7 +3,7 @@
  * masked.
  */
 import { REDACTED } from '../../control/speaker/frr/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /** Without `allow-shared-ip`: whoever knows the key can join the address. */
 const OUR_ANNOTATIONS = [

@@ -1,7 +1,7 @@
 /** The secrets that a report must not contain, to remove them wherever they occur, and to check that none is left. */
 
 import { isHarmlessCommand, REDACTED } from '../../control/speaker/frr/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /** Shorter texts occur by chance. */
 const MIN_SECRET_LENGTH = 4

@@ -1,5 +1,5 @@
 /** The objects of a bug report, and how the cluster is rebuilt from them. */
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { Evidence, Probes } from '../diagnose/index.ts'
 import {

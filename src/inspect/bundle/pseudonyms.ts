@@ -3,7 +3,7 @@
  * range.
  */
 import { type Address, formatAddress, isLoopback, parseAddress } from '../../core/ip/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /** Kinds whose names say something about their owner, and the pseudonym's first word. */
 const NAMED: Readonly<Record<string, string>> = {

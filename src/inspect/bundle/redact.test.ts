@@ -1,7 +1,7 @@
 /** What exactly stays and what goes. harmless.test.ts looks for one secret in every place. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { object } from '../../testing/cluster-objects.ts'
 import { maskArgument } from './harmless.ts'
 import {

@@ -1,7 +1,7 @@
 /** Removes secrets from what goes into a bug report. */
 
 import { maskConfiguration, maskOutput, REDACTED } from '../../control/speaker/frr/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { isHarmlessAnnotation, isHarmlessVariable, isOwnContainer, maskArgument } from './harmless.ts'
 import { maskOldQuotation } from './old-quotations.ts'
 

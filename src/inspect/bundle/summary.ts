@@ -1,7 +1,7 @@
 /** The first page of a bug report. */
 
-import type { KubeObject } from '../../core/object.ts'
-import { counted } from '../../core/words.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { counted } from '../../core/text/words.ts'
 import type { Diagnosis } from '../diagnose/index.ts'
 
 export interface Summarized {

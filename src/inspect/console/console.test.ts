@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import {
   advertisement,

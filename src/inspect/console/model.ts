@@ -1,5 +1,5 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
-import { sentence } from '../../core/words.ts'
+import { sentence } from '../../core/text/words.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { unreadTexts } from '../source/index.ts'
 import {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { ReasonCode } from '../../core/reason.ts'
+import type { ReasonCode } from '../../core/reasons/reason.ts'
 import {
   aboutNode,
   aboutService,

@@ -1,6 +1,6 @@
 /** What is read only to say why something is broken. Each is absent if it was not needed, or may not be read. */
 import type { PolicyRule } from '../../api/index.ts'
-import type { Labels } from '../../core/labels.ts'
+import type { Labels } from '../../core/kubernetes/labels.ts'
 import type { RefusedCertificate, RouterTests, SessionView } from '../../speaker-api/index.ts'
 import type { Component } from '../source/index.ts'
 import type { Placement } from './causes/placement.ts'

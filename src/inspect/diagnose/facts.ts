@@ -8,8 +8,8 @@ import {
 } from '../../api/index.ts'
 import type { Reaction } from '../../control/speaker/probe/index.ts'
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
-import { objectKey } from '../../core/object.ts'
-import type { Reason, ReasonCode } from '../../core/reason.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import type { Reason, ReasonCode } from '../../core/reasons/reason.ts'
 import { ReviewForbidden } from '../../ports/index.ts'
 import type {
   CaptureAnswer,

@@ -7,8 +7,8 @@ import {
   parseService,
   type ServiceResource,
 } from '../../api/index.ts'
-import { groupBy } from '../../core/sets.ts'
-import { counted, shortList, times } from '../../core/words.ts'
+import { groupBy } from '../../core/collections/sets.ts'
+import { counted, shortList, times } from '../../core/text/words.ts'
 import type { AddressProbe, ServiceView } from '../../speaker-api/index.ts'
 import { type Answers, speakerNodes } from '../source/index.ts'
 import type { Decision } from './facts.ts'

@@ -13,9 +13,9 @@ import {
 import type { Config } from '../../core/config/index.ts'
 import { leaseText } from '../../core/dhcp/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { objectKey } from '../../core/object.ts'
-import type { Reason } from '../../core/reason.ts'
-import { handlesClass, type Service } from '../../core/service.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import { addressesInUse, type Cluster, knownLeases, leasesOf, misplacedReasons, podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'
 

@@ -3,7 +3,7 @@
  * calculation.
  */
 import type { NodeExplanation } from '../../core/announcement/index.ts'
-import type { Service } from '../../core/service.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
 import type { Answers, Cluster } from '../source/index.ts'
 import type { WithSource } from './speakers.ts'
 

@@ -1,9 +1,9 @@
 /** Adds to objects from files what the API server would add, and states what had to be assumed for that. */
 import { type ConfigSnapshot, lintConfig, type NamespaceResource, type ServiceResource } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
-import { selectedKeys } from '../../core/labels.ts'
-import { objectKey } from '../../core/object.ts'
-import { shortList } from '../../core/words.ts'
+import { selectedKeys } from '../../core/kubernetes/labels.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import { shortList } from '../../core/text/words.ts'
 import type { Cluster } from '../source/index.ts'
 import { assumedFamilies, clusterFamilies, lacksClusterIPs, withClusterIPs } from './assumed-families.ts'
 

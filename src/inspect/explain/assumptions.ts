@@ -1,6 +1,6 @@
 /** Lists the assumptions of an explanation, for facts that neither objects nor speakers provide. */
 import { PEER_FROM, SERVICE_NAME_LABEL } from '../../api/index.ts'
-import type { Service } from '../../core/service.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
 import { type Answers, type Cluster, speakerNodes, unreadTexts } from '../source/index.ts'
 
 /** One sentence each. */

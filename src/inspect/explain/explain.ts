@@ -13,9 +13,9 @@ import {
 } from '../../core/announcement/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
 import type { Hash } from '../../core/election/index.ts'
-import { objectKey } from '../../core/object.ts'
-import type { Reason } from '../../core/reason.ts'
-import type { Endpoint, Service } from '../../core/service.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import type { Endpoint, Service } from '../../core/kubernetes/service.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
 import {
   type Answers,

@@ -1,6 +1,6 @@
 /** Finds the nodes whose speaker can be working, from Pods and Nodes. */
 import type { NodeResource } from '../../api/index.ts'
-import type { Reason } from '../../core/reason.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import type { Cluster } from '../source/index.ts'
 import { podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'

@@ -1,7 +1,7 @@
 /** What is known about the node agents, from their Pods and from the reports of the speakers beside them. */
 import { AGENT_PROBLEMS_ANNOTATION, parseAgentProblems } from '../../api/index.ts'
 import { nodeOfState } from '../../control/shared/config/index.ts'
-import { labelValue } from '../../core/labels.ts'
+import { labelValue } from '../../core/kubernetes/labels.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
 import { membersOf } from './members.ts'
 import { whyIdle } from './processes.ts'

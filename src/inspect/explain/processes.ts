@@ -1,7 +1,7 @@
 /** Says why a Pod of MetalLB is not working. */
 import type { PodResource } from '../../api/index.ts'
-import { type Reason, worded } from '../../core/reason.ts'
-import { times } from '../../core/words.ts'
+import { type Reason, worded } from '../../core/reasons/reason.ts'
+import { times } from '../../core/text/words.ts'
 
 /** Why the process in a Pod cannot be working. Undefined if there is no such sign. */
 export function whyIdle({ metadata, status = {} }: PodResource): Reason | undefined {

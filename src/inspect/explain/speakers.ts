@@ -4,7 +4,7 @@
  */
 
 import type { BgpNodeExplanation, ClusterState } from '../../core/announcement/index.ts'
-import type { Reason } from '../../core/reason.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import type { ServiceView, SpeakerVerdict } from '../../speaker-api/index.ts'
 import type { Answers } from '../source/index.ts'
 

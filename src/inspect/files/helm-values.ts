@@ -12,9 +12,9 @@ import {
 } from '../../api/index.ts'
 import { ENTRY_LABEL, isFromValues, isSameObject } from '../../control/configure/change.ts'
 import type { Finding } from '../../core/config/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import { nearest } from '../../core/nearest.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import { excerpt } from '../../core/text/excerpt.ts'
+import { nearest } from '../../core/text/nearest.ts'
 import type { Placed } from './documents.ts'
 import type { Corrected } from './misread.ts'
 

@@ -1,9 +1,9 @@
 /** Corrects and reports fields that people often write wrongly, so that the other fields can still be checked. */
 
 import { crds, isOurs, type ServiceResource } from '../../api/index.ts'
-import { copiedAnnotations, misplacedAnnotations } from '../../core/annotation-names.ts'
 import type { Finding } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import { copiedAnnotations, misplacedAnnotations } from '../../core/kubernetes/annotation-names.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { withPlainAsNumbers } from './as-numbers.ts'
 import { checkOtherKind } from './other-kinds.ts'
 

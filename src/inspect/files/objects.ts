@@ -1,7 +1,7 @@
 /** Reads Kubernetes objects from YAML and JSON. */
 import { YAMLError } from 'yaml'
 import { causeIn, type YamlVersion } from '../../api/yaml/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { type Parsed, type Placed, parsePiece } from './documents.ts'
 import { helmConfigurationIn } from './helm-sources.ts'

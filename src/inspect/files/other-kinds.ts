@@ -1,6 +1,6 @@
 /** Checks the fields that commands read in Services, Nodes and other kinds that MetalLB does not define. */
 import { checkFields, METADATA, type Schema, type SchemaFinding } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 const TEXT: Schema = { type: 'string' }
 const FLAG: Schema = { type: 'boolean' }

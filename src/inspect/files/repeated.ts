@@ -1,6 +1,6 @@
 /** Objects that several files have, such as a Namespace in the manifest of each application. */
 import { isOurs } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { isRead } from './misread.ts'
 import type { FileObject } from './objects.ts'
 

@@ -1,8 +1,8 @@
 /** Refuses objects that the API server would refuse, for commands that do not check the whole configuration. */
 import { checkSchema, isOurs, type SchemaFinding } from '../../api/index.ts'
-import { unknownAnnotations } from '../../core/annotation-names.ts'
 import { type Finding, formatProblem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import { unknownAnnotations } from '../../core/kubernetes/annotation-names.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import type { FileObject } from './objects.ts'
 import { serviceRefusals } from './refused-services.ts'

@@ -1,7 +1,7 @@
 /** The connections that still pass through a drained node, where connections are kept. They end if it reboots. */
 import { type PodResource, podsOf } from '../../api/index.ts'
-import { escapeControls } from '../../core/controls.ts'
-import { counted } from '../../core/words.ts'
+import { escapeControls } from '../../core/text/controls.ts'
+import { counted } from '../../core/text/words.ts'
 import { Failed } from '../failed.ts'
 import { settingOf } from '../source/index.ts'
 import type { Change } from './changes.ts'

@@ -1,7 +1,7 @@
 /** Has the traffic left a node that got the drain label? */
 import { type Admitted, drainOf } from '../../core/announcement/index.ts'
-import type { Reason } from '../../core/reason.ts'
-import { counted, shortList } from '../../core/words.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import { addressesOf, movesOf, type Outcome, type Progress, pendingMoves, type Stay } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, unconfirmedRoutes, wantedRoutes, withoutOtherRoute } from './routes.ts'
 import type { Situation } from './situation.ts'

@@ -1,6 +1,6 @@
 /** Can a Service move to a node, and has it moved? */
 import { type Admitted, admit, explainBgp } from '../../core/announcement/index.ts'
-import { formatReason } from '../../core/reason.ts'
+import { formatReason } from '../../core/reasons/reason.ts'
 import { movesOf, nothingMoves, type Progress, pendingMoves } from './progress.ts'
 import type { Situation } from './situation.ts'
 

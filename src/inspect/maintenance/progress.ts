@@ -1,6 +1,6 @@
 /** How far a change has come. The JSON output has the same field names. */
 import { formatAddress } from '../../core/ip/index.ts'
-import { counted, shortList } from '../../core/words.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import type { Situation } from './situation.ts'
 
 /** A Service that gets another layer 2 owner. */

@@ -2,7 +2,7 @@
 import { asSeenBy, type ClusterState, decideBgp, leastPreferred } from '../../core/announcement/index.ts'
 import { formatCommunity } from '../../core/config/index.ts'
 import { formatPrefix } from '../../core/ip/index.ts'
-import { counted, shortList } from '../../core/words.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import type { Outcome } from './progress.ts'
 import type { Situation } from './situation.ts'
 

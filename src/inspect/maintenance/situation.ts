@@ -9,8 +9,8 @@ import {
   type NodeReport,
 } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
-import type { Reason } from '../../core/reason.ts'
-import { handlesClass } from '../../core/service.ts'
+import { handlesClass } from '../../core/kubernetes/service.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import type { NeighborState, SpeakerView } from '../../speaker-api/index.ts'
 import { clusterStateOf, type ExplainOptions, withViews } from '../explain/index.ts'
 import type { Cluster, Silent } from '../source/index.ts'

@@ -1,8 +1,8 @@
 /** Lets the addresses that nodes keep with `--no-fail-back` return to the nodes that the election prefers. */
 import { type ServiceResource, services } from '../../api/index.ts'
-import { refOf } from '../../core/object.ts'
-import { RECORDS } from '../../core/service-records.ts'
-import { counted, shortList } from '../../core/words.ts'
+import { refOf } from '../../core/kubernetes/object.ts'
+import { RECORDS } from '../../core/kubernetes/service-records.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { type Change, situationOf } from './changes.ts'

@@ -1,8 +1,8 @@
 /** Does a node that lost the drain label take traffic again? */
 import { type Admitted, drainReason, nodesNotForwarding, outdatedNodes } from '../../core/announcement/index.ts'
-import { formatReason } from '../../core/reason.ts'
-import { recordOf } from '../../core/service-records.ts'
-import { counted, shortList } from '../../core/words.ts'
+import { recordOf } from '../../core/kubernetes/service-records.ts'
+import { formatReason } from '../../core/reasons/reason.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, stateOf, unconfirmedRoutes, wantedRoutes } from './routes.ts'

@@ -15,8 +15,8 @@ import {
 } from '../../core/announcement/index.ts'
 import type { Winners } from '../../core/election/index.ts'
 import { type Address, formatAddress, formatPrefix } from '../../core/ip/index.ts'
-import type { Reason } from '../../core/reason.ts'
-import type { Service } from '../../core/service.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import { endpointNodes, type NodeGroup, nodeGroups, nodeGroupsFor } from './node-groups.ts'
 
 /** One address, and the nodes that announce it alike. */

@@ -1,7 +1,7 @@
 /** Kubernetes makes an EndpointSlice for every Service with a selector. Files and new Services do not have it yet. */
 import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
-import { shortList } from '../../core/words.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
+import { shortList } from '../../core/text/words.ts'
 import type { Cluster } from '../source/index.ts'
 
 type Endpoints = EndpointSliceResource['endpoints']

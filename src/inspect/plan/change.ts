@@ -1,7 +1,7 @@
 /** Applies objects to a cluster, like `kubectl apply`. */
 import type { IPAddressPoolResource, ServiceResource } from '../../api/index.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
-import { recordsIn } from '../../core/service.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
+import { recordsIn } from '../../core/kubernetes/service.ts'
 import { removedEntries } from '../files/index.ts'
 
 /**

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { object } from '../../testing/cluster-objects.ts'
 import { FIRST, followingPoolResource } from '../../testing/link-prefix.ts'
 import { clusterOf } from '../source/index.ts'

@@ -1,8 +1,8 @@
 /** A pool that takes its prefix from a link has none until it is applied. A plan assumes one. */
 import type { Config, Pool, Problem } from '../../core/config/index.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
+import { recordOf } from '../../core/kubernetes/service-records.ts'
 import { formatNetwork, networkOf, poolHas } from '../../core/link-prefix/index.ts'
-import type { Service } from '../../core/service.ts'
-import { recordOf } from '../../core/service-records.ts'
 
 /** 2001:db8::/64, which is reserved for documentation (RFC 3849). */
 const EXAMPLE = 0x2001_0db8n << 96n

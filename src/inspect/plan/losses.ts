@@ -2,7 +2,7 @@
 import { groupObjects, parseService, type ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects, FindLosses, Loss } from '../../control/configure/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { endpointsEverywhere } from './assumed-endpoints.ts'
 import { type PlannedService, planCluster } from './plan.ts'

@@ -7,9 +7,9 @@ import {
   objections,
   servingEndpoints,
 } from '../../core/announcement/index.ts'
-import { selects } from '../../core/labels.ts'
-import { memoized } from '../../core/memoized.ts'
-import { groupBy } from '../../core/sets.ts'
+import { memoized } from '../../core/collections/memoized.ts'
+import { groupBy } from '../../core/collections/sets.ts'
+import { selects } from '../../core/kubernetes/labels.ts'
 
 /** Node names, sorted; never empty. */
 export type NodeGroup = readonly string[]

@@ -4,8 +4,8 @@ import { admit, type ClusterState, Layer2Planner } from '../../core/announcement
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
-import { handlesClass, type Service } from '../../core/service.ts'
+import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
+import { formatReason, type Reason } from '../../core/reasons/reason.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
 import {
   addressesInUse,

@@ -10,7 +10,7 @@ import {
 } from '../../core/allocator/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { handlesClass, type Service } from '../../core/service.ts'
+import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 
 export interface Prediction {
   /** Every Service with its future addresses, in the given order. */

@@ -2,7 +2,7 @@
 import { isOurs } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { type ExplainOptions, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
 import { withAssumedEndpoints } from './assumed-endpoints.ts'

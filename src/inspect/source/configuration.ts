@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { isConfiguration } from './cluster.ts'
 import { demand, ESSENTIAL, listSnapshot } from './snapshot.ts'

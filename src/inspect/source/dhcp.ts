@@ -2,7 +2,7 @@
 import { type DHCPLeaseResource, parseDhcpLease } from '../../api/index.ts'
 import type { KnownLease } from '../../core/allocator/index.ts'
 import { type DhcpLease, knownLeaseOf } from '../../core/dhcp/index.ts'
-import type { Service } from '../../core/service.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
 import type { Cluster } from './cluster.ts'
 
 /** `metallbctl status` asks for the leases of every Service. */

@@ -1,7 +1,7 @@
 /** The kinds of objects that metallbctl and the page read. A row here is all that a new kind needs. */
 import * as api from '../../api/index.ts'
 import { serviceCidrs } from '../../control/shared/cluster-use/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../../core/object.ts'
+import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import type { Clock, KubeApi } from '../../ports/index.ts'
 import type { SpeakerClient } from './speakers.ts'
 

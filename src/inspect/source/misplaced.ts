@@ -1,9 +1,9 @@
 /** Objects of MetalLB in another namespace than its own, where controller and speakers do not look. */
 import { ipAddressPools, isOurs, LISTS } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
-import { type Reason, worded } from '../../core/reason.ts'
-import { counted, shortList } from '../../core/words.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { type Reason, worded } from '../../core/reasons/reason.ts'
+import { counted, shortList } from '../../core/text/words.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { ifReadable } from './fact.ts'
 

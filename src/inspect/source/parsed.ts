@@ -1,9 +1,9 @@
 /** Parses the configuration of a cluster or of files. A cluster has Nodes, but files may leave them out. */
 import { type ConfigSnapshot, type ParsedConfig, type ParseOptions, parseConfig } from '../../api/index.ts'
+import { memoized } from '../../core/collections/memoized.ts'
 import type { Problem } from '../../core/config/index.ts'
-import type { LabelSelector } from '../../core/labels.ts'
-import { memoized } from '../../core/memoized.ts'
-import { mayOverlap, mustOverlap } from '../../core/selector-overlap.ts'
+import type { LabelSelector } from '../../core/kubernetes/labels.ts'
+import { mayOverlap, mustOverlap } from '../../core/kubernetes/selector-overlap.ts'
 
 /** Without Nodes, two objects conflict if their selectors show that they share a node. */
 export function parseSnapshot(snapshot: ConfigSnapshot, options: ParseOptions = {}): ParsedConfig {

@@ -1,6 +1,6 @@
 /** Asks the API server what a Pod may do. It decides, because other authorizers than RBAC may allow a request. */
 import type { PodResource } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { tried } from './fact.ts'
 

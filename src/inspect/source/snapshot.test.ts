@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type KubeErrorCode, type ListOptions } from '../../ports/index.ts'
 import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
 import { gatherObjects, recordedIn } from '../bundle/index.ts'

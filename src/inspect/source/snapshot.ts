@@ -1,5 +1,5 @@
 /** The objects of a cluster at one moment, and for each kind whether it was read: from lists, watches or files. */
-import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Informer, type KubeApi, KubeError, type ListOptions } from '../../ports/index.ts'
 import { type Fact, factOf } from './fact.ts'
 import { isClusterScoped, type Kind, type KindName, kindsFor, type Reader, type Scope } from './kinds.ts'

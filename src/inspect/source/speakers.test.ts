@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { PodResource } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError, type MetricsServer } from '../../ports/index.ts'
 import { object, pod, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
 import { aView } from '../../testing/diagnosis.ts'

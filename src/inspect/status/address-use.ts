@@ -10,9 +10,9 @@ import {
 } from '../../core/allocator/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import { poolHas, withCurrentPrefix } from '../../core/link-prefix/index.ts'
-import { objectKey } from '../../core/object.ts'
-import { shortList } from '../../core/words.ts'
+import { shortList } from '../../core/text/words.ts'
 import { addressesInUse, areUnread, type Cluster, parsedConfig } from '../source/index.ts'
 import { rangesOf, reservationText } from './pools.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { advertisement, announcement, node, pod, pool, service, withMetadata } from '../../testing/cluster-objects.ts'
 import { aView } from '../../testing/diagnosis.ts'
 import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'

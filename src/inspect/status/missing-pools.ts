@@ -1,5 +1,5 @@
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { Cluster } from '../source/index.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'

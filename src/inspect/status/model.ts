@@ -1,6 +1,6 @@
 /** The state of a cluster as plain JSON values. `metallbctl status`, `metallbctl get` and the page show it. */
 import type { AnnouncementOptions } from '../../core/announcement/index.ts'
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { nodeRows } from './nodes.ts'
 import type { Observed, Rows } from './observed.ts'

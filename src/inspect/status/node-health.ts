@@ -1,7 +1,7 @@
 /** Problems that speakers report about their nodes. Each speaker knows the reports of all. */
 import { NodeSubnets, nodeOutdated, outdatedNodes, whyNoNdp } from '../../core/announcement/index.ts'
+import { groupBy } from '../../core/collections/sets.ts'
 import { parseAddress } from '../../core/ip/index.ts'
-import { groupBy } from '../../core/sets.ts'
 import { adviceAgainst, unhealthyProxies } from '../diagnose/index.ts'
 import { type Cluster, NOT_QUERIED } from '../source/index.ts'
 import type { Observed } from './observed.ts'

@@ -1,8 +1,8 @@
 /** What is worth knowing and is no problem. Notes do not change the exit code. */
 
-import { mayBeReplaced } from '../../core/data-plane.ts'
-import { groupBy } from '../../core/sets.ts'
-import { shortList } from '../../core/words.ts'
+import { groupBy } from '../../core/collections/sets.ts'
+import { mayBeReplaced } from '../../core/kubernetes/data-plane.ts'
+import { shortList } from '../../core/text/words.ts'
 import { nodeAgentsOf } from '../explain/index.ts'
 import { NOT_QUERIED } from '../source/index.ts'
 import { isControllerOnly } from './controller-only.ts'

@@ -1,4 +1,4 @@
-import type { LabelTest } from '../../core/selector-text.ts'
+import type { LabelTest } from '../../core/kubernetes/selector-text.ts'
 import type { Evidence } from '../diagnose/index.ts'
 import type { Answers, Cluster } from '../source/index.ts'
 import type { NodeRow } from './nodes.ts'

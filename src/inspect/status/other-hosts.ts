@@ -1,9 +1,9 @@
 /** Addresses of Services that belong to hosts too, as speakers report in their ConfigurationStates. */
 import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } from '../../api/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
+import { groupBy } from '../../core/collections/sets.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { labelValue } from '../../core/labels.ts'
-import { groupBy } from '../../core/sets.ts'
+import { labelValue } from '../../core/kubernetes/labels.ts'
 import { whyDown } from '../explain/index.ts'
 import { type Cluster, interfaceAddresses } from '../source/index.ts'
 import { listedAddresses } from './own-addresses.ts'

@@ -2,7 +2,7 @@
 import { parseNode, parseService } from '../../api/index.ts'
 import { explainBgp, explainLayer2 } from '../../core/announcement/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { type Reason, wordingOf } from '../../core/reason.ts'
+import { type Reason, wordingOf } from '../../core/reasons/reason.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
 import { type Cluster, parsedConfig } from '../source/index.ts'
 import type { Found } from './problem-row.ts'

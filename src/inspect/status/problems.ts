@@ -1,7 +1,7 @@
 /** Everything that does not work, may soon not work, or is not known. The sentences are those of `../diagnose`. */
+import { groupBy } from '../../core/collections/sets.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { groupBy } from '../../core/sets.ts'
-import { counted } from '../../core/words.ts'
+import { counted } from '../../core/text/words.ts'
 import {
   CONFIGURATION_KINDS,
   checkInstallation,

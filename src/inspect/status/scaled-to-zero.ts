@@ -7,9 +7,9 @@ import {
   type ServiceResource,
   statefulSets,
 } from '../../api/index.ts'
-import { selectorMatches } from '../../core/labels.ts'
-import { objectKey, type ResourceType } from '../../core/object.ts'
-import { groupBy } from '../../core/sets.ts'
+import { groupBy } from '../../core/collections/sets.ts'
+import { selectorMatches } from '../../core/kubernetes/labels.ts'
+import { objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import { type Cluster, factOf, type LiveCluster } from '../source/index.ts'
 import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
 

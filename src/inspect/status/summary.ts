@@ -1,5 +1,5 @@
 /** Answers "is everything fine?" in a few lines. */
-import { counted } from '../../core/words.ts'
+import { counted } from '../../core/text/words.ts'
 import { type Status, worstOf } from '../diagnose/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, podsOf, versionOf } from '../source/index.ts'

@@ -1,5 +1,5 @@
 /** What could not be read. It is never taken for fine. */
-import { counted } from '../../core/words.ts'
+import { counted } from '../../core/text/words.ts'
 import { CONFIGURATION_KINDS } from '../diagnose/index.ts'
 import { areUnread, unreadTexts } from '../source/index.ts'
 import type { Observed, Rows } from './observed.ts'

@@ -3,7 +3,7 @@ import { type BgpMode, frrConfigurations, lintFamilies, lintFrrConfigurations, p
 import { clusterUseProblems } from '../../core/allocator/index.ts'
 import { admit } from '../../core/announcement/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
-import { type KubeObject, objectKey } from '../../core/object.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { withChange } from '../plan/index.ts'
 import { addressesInUse, type Cluster, clusterOf, installedClass, locate } from '../source/index.ts'
 import { serviceProblems } from './services.ts'

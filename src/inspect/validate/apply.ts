@@ -2,7 +2,7 @@
 import { crds, groupObjects, type ParseOptions, type Schema } from '../../api/index.ts'
 import { refusalsOf, sequenceFor } from '../../control/controller/webhooks/index.ts'
 import { formatWithHint, type Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { FileObject } from '../files/index.ts'
 import type { PlacedProblem } from './check.ts'
 

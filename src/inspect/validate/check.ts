@@ -16,10 +16,10 @@ import {
   toV1Beta2,
 } from '../../api/index.ts'
 import { causeIn } from '../../api/yaml/index.ts'
-import { unknownAnnotations } from '../../core/annotation-names.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
-import { shortList } from '../../core/words.ts'
+import { unknownAnnotations } from '../../core/kubernetes/annotation-names.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { shortList } from '../../core/text/words.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { lintCluster, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import {

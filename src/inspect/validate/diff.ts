@@ -2,7 +2,7 @@
 
 import { stringify } from 'yaml'
 import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
-import type { KubeObject, ObjectMeta } from '../../core/object.ts'
+import type { KubeObject, ObjectMeta } from '../../core/kubernetes/object.ts'
 import { type FileObject, removedEntries, withoutNulls } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
 import { immutableProblems, orderProblems } from './apply.ts'

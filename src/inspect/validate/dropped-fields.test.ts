@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { communities, frrConfigurations } from '../../api/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
 import { checkCluster, withDroppedFields } from './index.ts'

@@ -1,7 +1,7 @@
 /** Names the fields of stored objects that a switch to this release would drop. */
 import { configurationKinds, droppedFields } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { factOf } from '../source/index.ts'
 import type { Verdict } from './check.ts'

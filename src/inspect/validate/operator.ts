@@ -1,7 +1,7 @@
 /** Checks the MetalLB resource, which says what the operator installs. */
 import { checkSchema, METALLB_NAME, type MetalLBResource, metalLBs, type SchemaFinding } from '../../api/index.ts'
 import { problemsOf } from '../../control/operator/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { withoutNulls } from '../files/index.ts'
 
 export function isForOperator({ apiVersion, kind }: KubeObject): boolean {

@@ -1,9 +1,9 @@
 /** Says why a Service stays without an address, unless that depends on something that the files do not show. */
 import type { ServiceResource } from '../../api/index.ts'
 import type { Finding } from '../../core/config/index.ts'
-import { objectKey } from '../../core/object.ts'
-import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
-import { shortList } from '../../core/words.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import { formatReason, type Reason, type ReasonCode } from '../../core/reasons/reason.ts'
+import { shortList } from '../../core/text/words.ts'
 import { clusterFamilies, namespaceAssumptions } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
 

@@ -1,7 +1,7 @@
 /** Services that the API server refuses or that stay pending, and files that only look so. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject } from '../../core/object.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { advertisement, object, pool, withMetadata } from '../../testing/cluster-objects.ts'
 import { SERVICE_VARIANTS, variantService } from '../../testing/service-variants.ts'
 import { parseObjects, usable } from '../files/index.ts'

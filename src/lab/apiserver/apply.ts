@@ -2,7 +2,7 @@
  * Server-side apply: a PATCH with all fields that its manager sets. Fields that it set before and left out are removed.
  */
 import { required } from '../../api/kubernetes/validation/index.ts'
-import { apiVersionOf, type ObjectRef } from '../../core/object.ts'
+import { apiVersionOf, type ObjectRef } from '../../core/kubernetes/object.ts'
 import { isKeyField, mergeApplied, withoutPath } from './apply-merge.ts'
 import type { Cluster } from './cluster.ts'
 import { decode, type WriteOptions } from './decode.ts'

@@ -1,5 +1,5 @@
 /** Converts objects between versions: by changing the apiVersion only, or by a conversion webhook. */
-import { apiVersionOf } from '../../core/object.ts'
+import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import { storageApiVersion } from './decode.ts'
 import { ApiError } from './errors.ts'
 import { type Fields, fieldsAt, isFields, type KubeJson, newUid } from './object.ts'

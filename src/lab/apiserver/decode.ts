@@ -2,7 +2,7 @@
  * Turns a request body into a valid object of its resource: checks the kind, unknown fields and values, sets defaults.
  */
 import { type Cause, invalidValue, labelCauses, nameCauses, required } from '../../api/kubernetes/validation/index.ts'
-import { apiVersionOf } from '../../core/object.ts'
+import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import { checkRules } from './cel.ts'
 import type { Cluster } from './cluster.ts'
 import { badRequest, invalid } from './errors.ts'

@@ -1,5 +1,5 @@
 /** Deletes one object: at once, or when its finalizers are removed. The garbage collector handles its dependents. */
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 import { conflict } from './errors.ts'
 import { fieldsAt, type KubeJson, type Meta, timestamp } from './object.ts'

@@ -1,6 +1,6 @@
 /** Errors as Kubernetes returns them: a Status object with reason, details and causes. */
 import type { Cause } from '../../api/kubernetes/validation/index.ts'
-import type { ResourceType } from '../../core/object.ts'
+import type { ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface Status {
   kind: 'Status'

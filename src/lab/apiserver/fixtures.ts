@@ -1,5 +1,5 @@
 /** Lets tests write, read and delete objects without requests. Written objects still get defaults and are validated. */
-import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../core/object.ts'
+import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 import { admit } from './decode.ts'
 import { remove } from './deletion.ts'

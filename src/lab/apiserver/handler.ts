@@ -1,7 +1,7 @@
 /** Handles one request: authentication, authorization, dispatch and response. */
 import { type IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import type { ObjectRef } from '../../core/object.ts'
+import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import type { Tokens, User } from './auth.ts'
 import { authenticate } from './auth.ts'
 import { mediaType, readBody } from './body.ts'

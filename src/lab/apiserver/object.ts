@@ -1,6 +1,6 @@
 /** Objects as the server stores them: JSON values that are never modified after they are stored. */
 import { randomUUID } from 'node:crypto'
-import type { ObjectMeta } from '../../core/object.ts'
+import type { ObjectMeta } from '../../core/kubernetes/object.ts'
 
 export interface Meta extends ObjectMeta {
   deletionGracePeriodSeconds?: number

@@ -1,5 +1,5 @@
 /** Response formats, selected by the Accept header: whole objects, their metadata, or a table. */
-import { apiVersionOf } from '../../core/object.ts'
+import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import { toJson } from './json.ts'
 import type { Resource } from './resources.ts'
 import type { Entry } from './store.ts'

@@ -1,5 +1,5 @@
 /** Computes the change of a write request by its verb and media type, and records its field manager. */
-import { apiVersionOf, type ObjectRef } from '../../core/object.ts'
+import { apiVersionOf, type ObjectRef } from '../../core/kubernetes/object.ts'
 import { applyChange } from './apply.ts'
 import type { Cluster } from './cluster.ts'
 import type { WriteOptions } from './decode.ts'

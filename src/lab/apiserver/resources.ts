@@ -1,6 +1,6 @@
 /** The definition of a resource: names, verbs, and the rules for writing it. */
 import type { Cause, NameFormat } from '../../api/kubernetes/validation/index.ts'
-import type { ResourceType } from '../../core/object.ts'
+import type { ResourceType } from '../../core/kubernetes/object.ts'
 import type { ServiceAllocations } from './allocations.ts'
 import type { Fields, KubeJson } from './object.ts'
 import type { MergeKeys } from './patch.ts'

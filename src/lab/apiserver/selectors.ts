@@ -1,5 +1,5 @@
 /** Parses label and field selectors of query parameters (apimachinery labels.Parse, fields.ParseSelector). */
-import { parseLabelSelector } from '../../core/selector-text.ts'
+import { parseLabelSelector } from '../../core/kubernetes/selector-text.ts'
 import { badRequest } from './errors.ts'
 import { type KubeJson, valueAt } from './object.ts'
 

@@ -10,7 +10,7 @@ import {
   isLoadBalancer,
   serviceSpecCauses,
 } from '../../api/kubernetes/validation/index.ts'
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import type { IpFamily, ServiceAllocations } from './allocations.ts'
 import { type Fields, fieldsAt, isFields, type KubeJson, listAt } from './object.ts'
 

@@ -1,5 +1,5 @@
 /** Objects by resource, with one revision counter for all of them and a bounded history for watches that resume. */
-import { objectKey } from '../../core/object.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
 import { toJson } from './json.ts'
 import { compareText, type KubeJson } from './object.ts'
 

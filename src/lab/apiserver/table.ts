@@ -1,5 +1,5 @@
 /** Responses as tables (meta.k8s.io/v1 Table), which `kubectl get` prints. */
-import { formatAge } from '../../core/age.ts'
+import { formatAge } from '../../core/text/age.ts'
 import type { KubeJson } from './object.ts'
 
 export interface Column {

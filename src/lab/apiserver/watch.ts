@@ -2,7 +2,7 @@
  * Watches: streams with one JSON event per line, which start at a revision, carry bookmarks and end after a timeout.
  */
 import type { ServerResponse } from 'node:http'
-import { apiVersionOf } from '../../core/object.ts'
+import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import type { Conversions } from './conversion.ts'
 import { ApiError, expired } from './errors.ts'
 import { toJson } from './json.ts'

@@ -1,7 +1,7 @@
 /**
  * Executes write requests: computes the change, calls webhooks, and commits if the object has not changed meanwhile.
  */
-import { type ObjectRef, objectKey } from '../../core/object.ts'
+import { type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
 import type { Admission, Operation } from './admission.ts'
 import type { User } from './auth.ts'
 import type { Cluster } from './cluster.ts'

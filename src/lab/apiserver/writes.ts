@@ -2,7 +2,7 @@
  * Create, update and patch, of an object or of its status. A write is first computed as a `Change` and committed later.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { type ObjectRef, objectKey } from '../../core/object.ts'
+import { type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 import { converts } from './conversion.ts'
 import { admit, decode, storageApiVersion, type WriteOptions } from './decode.ts'

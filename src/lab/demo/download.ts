@@ -1,7 +1,7 @@
 /** The step of the demo in which a download goes on while its address moves. */
 import { createInterface } from 'node:readline'
 import { services } from '../../api/kubernetes/index.ts'
-import { PREFERRED_NODE_ANNOTATION } from '../../core/service.ts'
+import { PREFERRED_NODE_ANNOTATION } from '../../core/kubernetes/service.ts'
 import type { Lab } from '../lab.ts'
 import { nodeCommand } from '../programs.ts'
 import { waitFor } from '../wait.ts'

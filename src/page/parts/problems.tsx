@@ -1,6 +1,6 @@
 /** Problems with cause, remedy, and links to what they concern. */
 import { Layers, type LucideIcon, Router, Server, Waypoints } from 'lucide-preact'
-import { sentence } from '../../core/words.ts'
+import { sentence } from '../../core/text/words.ts'
 import type { Note, ProblemRow } from '../../inspect/console/index.ts'
 import { linkTo } from '../route.ts'
 import { Card, Few } from './layout.tsx'

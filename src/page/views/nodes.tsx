@@ -1,6 +1,6 @@
 /** The list of nodes, and one node. */
 
-import { sentence } from '../../core/words.ts'
+import { sentence } from '../../core/text/words.ts'
 import type { Model, NodeRow } from '../../inspect/console/index.ts'
 import { Card, Empty, Facts, Heading } from '../parts/layout.tsx'
 import { Link } from '../parts/links.tsx'

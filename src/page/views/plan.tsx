@@ -1,6 +1,6 @@
 /** A change before it is applied: which addresses and owners would move. */
 import { useState } from 'preact/hooks'
-import { sentence } from '../../core/words.ts'
+import { sentence } from '../../core/text/words.ts'
 import type { ShownPreview } from '../../inspect/plan/index.ts'
 import { post } from '../live.tsx'
 import { Card, Few, Heading, Loading } from '../parts/layout.tsx'

@@ -1,7 +1,7 @@
 /** One Service: what `metallbctl diagnose` finds, and the path to it, link by link. */
 import { ChevronRight } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import { sentence } from '../../core/words.ts'
+import { sentence } from '../../core/text/words.ts'
 import type { Model, PathStep, ServicePath } from '../../inspect/console/index.ts'
 import { post, usePath } from '../live.tsx'
 import { Card, Empty, Few, Heading, Loading } from '../parts/layout.tsx'

@@ -1,4 +1,4 @@
-import { SourceLimit } from '../../core/source-limit.ts'
+import { SourceLimit } from '../../core/collections/source-limit.ts'
 import type { DirectEvidence, Hmac, SpeakerStatus } from '../../ports/index.ts'
 import { Codec } from './codec.ts'
 import { KernelChecks } from './kernel-checks.ts'

@@ -6,7 +6,7 @@
  */
 
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
-import { memoized } from '../../core/memoized.ts'
+import { memoized } from '../../core/collections/memoized.ts'
 import type { NodeHealth } from '../../ports/index.ts'
 import { decodeAddresses, decodeSubnets, encodeAddresses, encodeSubnets } from './subnets.ts'
 

@@ -1,4 +1,4 @@
-import { fnv1aOfText } from '../../core/fnv.ts'
+import { fnv1aOfText } from '../../core/collections/fnv.ts'
 import { seriesOf } from './packet.ts'
 
 /**

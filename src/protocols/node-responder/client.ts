@@ -1,5 +1,5 @@
+import { Listeners } from '../../core/collections/listeners.ts'
 import { type Address, type Family, formatAddress, type Mac } from '../../core/ip/index.ts'
-import { Listeners } from '../../core/listeners.ts'
 import {
   type AddressClaim,
   type AddressClaims,

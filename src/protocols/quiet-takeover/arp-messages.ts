@@ -3,7 +3,7 @@
  * the number of the request and, in a release, the fingerprint of the last requester that was answered. Senders give
  * their own IP address and never the one that is taken over, so other hosts learn nothing wrong.
  */
-import { fnv1a } from '../../core/fnv.ts'
+import { fnv1a } from '../../core/collections/fnv.ts'
 import { type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import {
   arpOffset,

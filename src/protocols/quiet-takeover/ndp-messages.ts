@@ -4,7 +4,7 @@
  * sent to one host. A release advertises the sender's own link-local address, and the option names the released
  * address. So other hosts learn nothing wrong.
  */
-import { fnv1a } from '../../core/fnv.ts'
+import { fnv1a } from '../../core/collections/fnv.ts'
 import { type Mac, macFromBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
 import { ETHERTYPE_IPV6, encodeFrame, type InterfaceIdentity, payloadOffset } from '../ethernet/index.ts'

@@ -1,4 +1,4 @@
-import { fnv1a } from '../../core/fnv.ts'
+import { fnv1a } from '../../core/collections/fnv.ts'
 
 /**
  * How many replies one host gets in a second. This is enough for a router that restarts and asks for 10,000 addresses

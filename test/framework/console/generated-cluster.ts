@@ -1,5 +1,5 @@
 /** Clusters of three sizes for the page, as objects in memory. Each has a few things wrong. */
-import type { KubeObject } from '../../../src/core/object.ts'
+import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import { object, peer, pod, withMetadata } from '../../../src/testing/cluster-objects.ts'
 
 export interface GeneratedNode {

@@ -1,7 +1,7 @@
 /** With `--no-fail-back` an address moves only when it has to. */
 import assert from 'node:assert/strict'
 import { services } from '../../../src/api/index.ts'
-import { OWNER_ANNOTATION } from '../../../src/core/service.ts'
+import { OWNER_ANNOTATION } from '../../../src/core/kubernetes/service.ts'
 import type { Owners, Testbed } from '../testbed/index.ts'
 import { LAYER_2, SERVICES, serviceYaml } from '../workloads/index.ts'
 

@@ -2,8 +2,8 @@
 import { ObjectCache } from '../../../src/adapters/kube/cache.ts'
 import type { InformerOptions } from '../../../src/adapters/kube/informer-options.ts'
 import { backoffMs } from '../../../src/adapters/kube/retry.ts'
-import { Listeners } from '../../../src/core/listeners.ts'
-import type { KubeObject, ResourceType } from '../../../src/core/object.ts'
+import { Listeners } from '../../../src/core/collections/listeners.ts'
+import type { KubeObject, ResourceType } from '../../../src/core/kubernetes/object.ts'
 import {
   type Clock,
   type Informer,

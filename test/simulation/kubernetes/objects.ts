@@ -9,7 +9,7 @@ import {
   type PodResource,
   type ServiceResource,
 } from '../../../src/api/index.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL } from '../../../src/core/service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
 import type { ActiveFaults } from '../../framework/faults/kinds.ts'
 import { address6Of, addressOf } from '../network/plan.ts'
 import { POOLS, type ServicePlan } from '../setup.ts'

@@ -1,6 +1,6 @@
 /** The rules that answer ping for the addresses of Services, and refuse what would be routed back to the router. */
+import { groupBy } from '../../../core/collections/sets.ts'
 import { type Address, addressBytes, type Family, type Prefix } from '../../../core/ip/index.ts'
-import { groupBy } from '../../../core/sets.ts'
 import type { PingRules } from '../../../ports/index.ts'
 import { accept, destinationIn, drop, goto, type Statement } from '../nftables/expressions.ts'
 import { encodeInterfaces } from '../nftables/interfaces.ts'

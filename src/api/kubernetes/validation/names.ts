@@ -1,5 +1,5 @@
 /** The API server's rules for names and labels. */
-import { LABEL_KEY, LABEL_VALUE } from '../../../core/selector-text.ts'
+import { LABEL_KEY, LABEL_VALUE } from '../../../core/kubernetes/selector-text.ts'
 import { type Cause, invalidValue, required } from './causes.ts'
 
 const NAMES = {

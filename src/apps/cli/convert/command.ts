@@ -11,7 +11,7 @@ import {
   toV1Beta2,
 } from '../../../api/index.ts'
 import { formatProblem } from '../../../core/config/index.ts'
-import { type KubeObject, objectKey } from '../../../core/object.ts'
+import { type KubeObject, objectKey } from '../../../core/kubernetes/object.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { type FileObject, misreadLines } from '../../../inspect/files/index.ts'
 import { convertSource, documents } from '../../configmaptocrs/convert.ts'

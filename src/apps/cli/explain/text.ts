@@ -2,10 +2,10 @@
 
 import { style, table } from '../../../adapters/system/terminal.ts'
 import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announcement/index.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { formatReason, type Reason } from '../../../core/reason.ts'
-import { groupBy } from '../../../core/sets.ts'
+import { formatReason, type Reason } from '../../../core/reasons/reason.ts'
 import { routerName } from '../../../inspect/diagnose/index.ts'
 import {
   announcedFrom,

@@ -1,6 +1,6 @@
 /** Prints rows in columns, as `kubectl get` does. */
 import { type Style, style } from '../../../adapters/system/terminal.ts'
-import { escapeControls } from '../../../core/controls.ts'
+import { escapeControls } from '../../../core/text/controls.ts'
 
 export type Cell = string | { readonly text: string; readonly style: Style }
 

@@ -1,6 +1,6 @@
 /** `metallbctl get addresses|pools|nodes`. */
 import { print, printError } from '../../../adapters/system/terminal.ts'
-import { nearest } from '../../../core/nearest.ts'
+import { nearest } from '../../../core/text/nearest.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { type Cluster, unreadTexts } from '../../../inspect/source/index.ts'
 import { querySessions, type RouterSessions, rowsOf } from '../../../inspect/status/index.ts'

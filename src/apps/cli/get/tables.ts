@@ -1,9 +1,9 @@
 /** What `metallbctl get` can list, and the columns of each. */
 import type { Style } from '../../../adapters/system/terminal.ts'
-import { formatAge } from '../../../core/age.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
-import type { LabelTest } from '../../../core/selector-text.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import type { LabelTest } from '../../../core/kubernetes/selector-text.ts'
+import { formatAge } from '../../../core/text/age.ts'
 import type { Cluster, KindName } from '../../../inspect/source/index.ts'
 import {
   type AddressRow,

@@ -1,6 +1,6 @@
 /** What `drain`, `undrain`, `move` and `spread` have in common: their flags, and how they wait and end. */
 
-import { escapeControls } from '../../../core/controls.ts'
+import { escapeControls } from '../../../core/text/controls.ts'
 import { nodeAgentsOf } from '../../../inspect/explain/index.ts'
 import { type Change, type Facts, readFacts, situationOf, waitForChange } from '../../../inspect/maintenance/index.ts'
 import { EXIT, type Flags, type Given } from '../command.ts'

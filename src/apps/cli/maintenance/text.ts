@@ -1,7 +1,7 @@
 /** Prints what `drain`, `undrain`, `move` and `spread` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
-import { escapeControls } from '../../../core/controls.ts'
-import { counted, shortList } from '../../../core/words.ts'
+import { escapeControls } from '../../../core/text/controls.ts'
+import { counted, shortList } from '../../../core/text/words.ts'
 import type { Move, Progress, RouteChange } from '../../../inspect/maintenance/index.ts'
 
 const MAX_ROWS = 10

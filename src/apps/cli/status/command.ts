@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'
-import { escapeControls } from '../../../core/controls.ts'
+import { escapeControls } from '../../../core/text/controls.ts'
 import { unreadTexts } from '../../../inspect/source/index.ts'
 import { observe, statusOf } from '../../../inspect/status/index.ts'
 import { KubeError } from '../../../ports/index.ts'

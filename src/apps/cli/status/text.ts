@@ -1,7 +1,7 @@
 /** What `metallbctl status` prints: one screen, with the summary first. */
 import { style } from '../../../adapters/system/terminal.ts'
-import { escapeControls } from '../../../core/controls.ts'
-import { counted, shortList } from '../../../core/words.ts'
+import { escapeControls } from '../../../core/text/controls.ts'
+import { counted, shortList } from '../../../core/text/words.ts'
 import type { Status } from '../../../inspect/diagnose/index.ts'
 import {
   type ClusterStatus,

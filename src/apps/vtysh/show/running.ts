@@ -1,6 +1,6 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
+import { groupBy } from '../../../core/collections/sets.ts'
 import { splitZone } from '../../../core/ip/index.ts'
-import { groupBy } from '../../../core/sets.ts'
 import type { NeighborConfig, NeighborState, RouteState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
 export function runningText({ node, bgp }: SpeakerSessions): string {

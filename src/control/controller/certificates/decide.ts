@@ -1,6 +1,6 @@
 /** Decides which certificates in the Secret have to be renewed. */
 import { decodeBase64Text, type SecretResource } from '../../../api/index.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import type { CertificateFacts, CertificateProblem, Certificates, KeyPair } from '../../../ports/index.ts'
 
 /** A certificate is renewed this long before it expires. */

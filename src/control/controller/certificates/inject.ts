@@ -1,6 +1,6 @@
 /** Creates the patches that make API servers trust our CA. */
 import type { CustomResourceDefinition, ValidatingWebhookConfigurationResource } from '../../../api/index.ts'
-import type { ObjectMeta } from '../../../core/object.ts'
+import type { ObjectMeta } from '../../../core/kubernetes/object.ts'
 
 export const WEBHOOK_CONFIGURATION = 'metallb-webhook-configuration'
 export const CONVERTED_CRD = 'bgppeers.metallb.io'

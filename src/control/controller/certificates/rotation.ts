@@ -13,9 +13,9 @@ import {
   type ValidatingWebhookConfigurationResource,
   validatingWebhookConfigurations,
 } from '../../../api/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../../core/object.ts'
-import { formatReason } from '../../../core/reason.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
+import { formatReason } from '../../../core/reasons/reason.ts'
 import {
   type Certificates,
   type Clock,

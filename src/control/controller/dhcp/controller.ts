@@ -1,11 +1,11 @@
 /** Keeps the DHCPLeases and the allocator in agreement, for one term of leadership. */
 import { type DHCPLeaseResource, parseDhcpLease, type ServiceResource } from '../../../api/index.ts'
 import type { Allocator, KnownLease } from '../../../core/allocator/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type DhcpLease, knownLeaseOf, leaseChanges } from '../../../core/dhcp/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { refOf } from '../../../core/object.ts'
+import { refOf } from '../../../core/kubernetes/object.ts'
 import type { Change, Informer } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { LeaseReporter, type LeaseReporterOptions } from './reporter.ts'

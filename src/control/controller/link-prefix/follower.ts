@@ -7,9 +7,9 @@ import {
   type PodResource,
   prefixStatusOf,
 } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { choosePrefix, endOf, nextStatus, type PrefixStatus } from '../../../core/link-prefix/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
 import type { Informer, KubeApi, KubeError } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { PrefixReporter, type PrefixReporterOptions } from './reporter.ts'

@@ -1,5 +1,6 @@
 /** Events, log lines and metrics about the prefixes of pools. */
 import { type IPAddressPoolResource, ipAddressPools } from '../../../api/index.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import {
   endOf,
   ignoredPrefixes,
@@ -8,7 +9,6 @@ import {
   type PrefixInput,
   type PrefixStatus,
 } from '../../../core/link-prefix/index.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
 import {
   type Clock,
   CONTROLLER_METRICS,

@@ -3,7 +3,7 @@
  * created a new one, speakers with different keys would each announce the same addresses. So it is restored.
  */
 import { deployments, encodeBase64Ascii, type SecretResource, secrets } from '../../../api/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import {
   type Clock,
   type Informer,

@@ -9,10 +9,10 @@ import {
 } from '../../../api/index.ts'
 import { clusterUseProblems } from '../../../core/allocator/index.ts'
 import { admit, notAdvertised } from '../../../core/announcement/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Config, Pool } from '../../../core/config/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
-import { handlesClass, type Service } from '../../../core/service.ts'
+import { handlesClass, type Service } from '../../../core/kubernetes/service.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import {
   type Clock,
   type EventRecorder,

@@ -9,7 +9,7 @@ import {
   l2Advertisements,
 } from '../../../api/index.ts'
 import type { Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import { eventTarget, type Informer } from '../../../ports/index.ts'
 import type { ConfigSources } from '../../shared/config/index.ts'
 import type { Notice } from './reported-notices.ts'

@@ -1,8 +1,8 @@
 import { type ConfigurationStateResource, HOST_ADDRESSES_ANNOTATION, type ServiceResource } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import { handlesClass } from '../../../core/service.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
 import {
   type Change,
   type Clock,

@@ -10,11 +10,11 @@ import {
   type ServiceResource,
   services,
 } from '../../../api/index.ts'
-import { hasQuirk } from '../../../core/data-plane.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass } from '../../../core/service.ts'
-import { recordOf } from '../../../core/service-records.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { hasQuirk } from '../../../core/kubernetes/data-plane.ts'
+import { objectKey, refOf } from '../../../core/kubernetes/object.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import { type Change, type Informer, type KubeApi, KubeError, type Task } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { RecordKeeper, type RecordKeeperOptions } from '../records/index.ts'

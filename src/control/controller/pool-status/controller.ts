@@ -1,7 +1,7 @@
 import { type IPAddressPoolResource, type IPAddressPoolStatus, ipAddressPools } from '../../../api/index.ts'
 import type { PoolUsage } from '../../../core/allocator/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { type ObjectRef, objectKey } from '../../../core/object.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import {
   type Change,
   type Clock,

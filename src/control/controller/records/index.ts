@@ -1,9 +1,9 @@
 /** Puts the controller's records into a Service's status, and copies them to annotations unless that is futile. */
 import { recordsOf, type ServiceResource, services } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import type { CopyState, RecordName, StatusRecord } from '../../../core/service.ts'
-import { copyOf, RECORD_NAMES, RECORDS, recordOf } from '../../../core/service-records.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import type { CopyState, RecordName, StatusRecord } from '../../../core/kubernetes/service.ts'
+import { copyOf, RECORD_NAMES, RECORDS, recordOf } from '../../../core/kubernetes/service-records.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import { type Clock, type EventRecorder, eventTarget, type Logger } from '../../../ports/index.ts'
 import { RepeatedWrites } from './repeated-writes.ts'
 

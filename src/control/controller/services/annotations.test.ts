@@ -3,8 +3,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { recordsOf, services } from '../../../api/index.ts'
-import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION, POOL_ANNOTATION, type RecordName } from '../../../core/service.ts'
-import { RECORDS } from '../../../core/service-records.ts'
+import {
+  LAST_IPS_ANNOTATION,
+  OWNER_ANNOTATION,
+  POOL_ANNOTATION,
+  type RecordName,
+} from '../../../core/kubernetes/service.ts'
+import { RECORDS } from '../../../core/kubernetes/service-records.ts'
 import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
 
 type Options = Parameters<typeof ServiceSetup.of>[1]

@@ -2,8 +2,8 @@
 import type { ServiceResource } from '../../../api/index.ts'
 import { ALLOCATED_CONDITION, type AllocationResult } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { JOINED_CONDITIONS } from '../../../core/service.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { JOINED_CONDITIONS } from '../../../core/kubernetes/service.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 
 export type Conditions = readonly NonNullable<NonNullable<ServiceResource['status']>['conditions']>[number][]
 

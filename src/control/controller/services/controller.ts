@@ -9,12 +9,12 @@ import {
   type RestoredAllocations,
   restoreAllocations,
 } from '../../../core/allocator/index.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Pool } from '../../../core/config/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
-import { isSameVersion, objectKey, refOf } from '../../../core/object.ts'
-import { formatReason } from '../../../core/reason.ts'
-import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/service.ts'
-import { recordOf } from '../../../core/service-records.ts'
+import { isSameVersion, objectKey, refOf } from '../../../core/kubernetes/object.ts'
+import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
+import { formatReason } from '../../../core/reasons/reason.ts'
 import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { AwaitedVersions } from '../../shared/awaited-versions.ts'

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../core/config/index.ts'
-import { excerpt } from '../../../core/excerpt.ts'
+import { excerpt } from '../../../core/text/excerpt.ts'
 import type { Clock, Logger } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import { DUAL, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
 
 const GRACE_MS = 60_000

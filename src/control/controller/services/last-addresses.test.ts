@@ -1,7 +1,7 @@
 /** The controller records addresses on Services, and gives them back. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/service.ts'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
 
 const lan = poolOf('lan', ['10.0.0.0/24'])

@@ -1,5 +1,5 @@
 import type { ConfigMapResource } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 
 /** A hint for clusters without pools that still have a ConfigMap from before MetalLB 0.13. */
 export function oldConfigurationHint(configMaps: readonly ConfigMapResource[]): string | undefined {

@@ -7,9 +7,9 @@ import {
   shows,
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass, POOL_ANNOTATION, type Service, withoutRecords } from '../../../core/service.ts'
-import { recordOf } from '../../../core/service-records.ts'
+import { objectKey, refOf } from '../../../core/kubernetes/object.ts'
+import { handlesClass, POOL_ANNOTATION, type Service, withoutRecords } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
 import { RecordKeeper } from '../records/index.ts'

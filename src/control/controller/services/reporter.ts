@@ -1,7 +1,7 @@
 import { services } from '../../../api/index.ts'
 import type { AllocationResult } from '../../../core/allocator/index.ts'
-import { LastingProblems } from '../../../core/lasting-problems.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import { LastingProblems } from '../../../core/reasons/lasting-problems.ts'
 import { type EventRecorder, eventTarget, type Logger } from '../../../ports/index.ts'
 
 /** Writes the events and log lines of each decision. */

@@ -5,8 +5,8 @@ import {
   type RestoredAllocations,
   restoreAllocations,
 } from '../../../core/allocator/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import type { Service } from '../../../core/service.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
 
 export interface RestoredServices {
   /** Keys of the Services that have their addresses again, in the order of `byArrival`. */

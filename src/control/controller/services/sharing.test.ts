@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Pool } from '../../../core/config/index.ts'
-import { MAX_QUOTED } from '../../../core/excerpt.ts'
+import { MAX_QUOTED } from '../../../core/text/excerpt.ts'
 import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
 
 const pool = poolOf('p', ['10.0.0.1-10.0.0.9', 'fd00::1-fd00::9'])

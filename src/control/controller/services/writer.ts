@@ -1,6 +1,6 @@
 import { type ServiceResource, services } from '../../../api/index.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import { objectKey } from '../../../core/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
 

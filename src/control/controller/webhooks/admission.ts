@@ -1,7 +1,7 @@
 /** Handles validation requests. */
 import { type BGPPeerResource, type ConfigSnapshot, isBeingDeleted, type ParseOptions } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
-import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import { ENDPOINTS, type Endpoint, type Lists, TYPES } from './endpoints.ts'
 import { deletionWarnings, type PoolUsers } from './pool-deletion.ts'

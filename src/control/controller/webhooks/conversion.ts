@@ -1,8 +1,8 @@
 /** Converts BGPPeers between their versions. */
 
 import { toV1Beta1, toV1Beta2 } from '../../../api/index.ts'
-import { excerpt } from '../../../core/excerpt.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import { excerpt } from '../../../core/text/excerpt.ts'
 import { answerReview, type Handler, isJson, type Json, type Reply, requestOf } from './review.ts'
 
 /** The supported review versions. Both have the same fields. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpPeers, ipAddressPools } from '../../../api/index.ts'
-import type { KubeObject, ObjectMeta } from '../../../core/object.ts'
+import type { KubeObject, ObjectMeta } from '../../../core/kubernetes/object.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { webhookHandlers } from './index.ts'

@@ -9,7 +9,7 @@ import {
   l2Advertisements,
   nodes,
 } from '../../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ServiceResource } from '../../../api/index.ts'
-import { POOL_ANNOTATION } from '../../../core/service.ts'
+import { POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { webhookHandlers } from './index.ts'
 

@@ -1,8 +1,8 @@
 import { recordsOf, type ServiceResource } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import { handlesClass } from '../../../core/service.ts'
-import { recordOf } from '../../../core/service-records.ts'
-import { shortList } from '../../../core/words.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { Informer } from '../../../ports/index.ts'
 
 export interface PoolUsers {

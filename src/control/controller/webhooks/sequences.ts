@@ -3,7 +3,7 @@
  * sequences in which it admits them.
  */
 import type { Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 
 /** Undefined if the object is not refused for a conflict with others of its kind. */
 export function sequenceFor({ kind, metadata }: KubeObject, refusals: readonly Problem[]): string | undefined {

@@ -10,10 +10,10 @@ import {
   parseConfig,
 } from '../../../api/index.ts'
 import { clusterUseProblems, type UsedRange } from '../../../core/allocator/index.ts'
-import { unknownAnnotations } from '../../../core/annotation-names.ts'
 import { type Problem, parseDuration } from '../../../core/config/index.ts'
-import { excerpt } from '../../../core/excerpt.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import { unknownAnnotations } from '../../../core/kubernetes/annotation-names.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import { excerpt } from '../../../core/text/excerpt.ts'
 import { ENDPOINTS, type Endpoint } from './endpoints.ts'
 import { refusalOf } from './message.ts'
 import { isJson, type Json, type ReviewResult, textOf } from './review.ts'

@@ -1,7 +1,7 @@
 /** Warns of what `metallbctl validate` finds in the whole configuration once the object is stored. */
 import { type ConfigSnapshot, lintConfig, lintFamilies, type ParseOptions, parseConfig } from '../../../api/index.ts'
 import { formatProblem, type Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import type { Endpoint } from './endpoints.ts'
 import { linesOf } from './message.ts'
 import { changedBy } from './validate.ts'

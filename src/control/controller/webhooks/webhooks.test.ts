@@ -14,7 +14,7 @@ import {
 } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
 import { parsePrefix, prefixRange } from '../../../core/ip/index.ts'
-import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'

@@ -1,8 +1,8 @@
 /** Keeps new connections away from the Pods of the nodes that this node's speaker finds dead. */
 import type { EndpointSliceResource } from '../../../api/index.ts'
-import { LastingProblems } from '../../../core/lasting-problems.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { LastingProblems } from '../../../core/reasons/lasting-problems.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import {
   AVOID_DEAD_NODES_METRICS,
   type AvoidanceKernel,

@@ -5,9 +5,9 @@ import {
   SERVICE_NAME_LABEL,
   type ServiceResource,
 } from '../../../api/index.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { type Address, FAMILY_NAMES, parseAddress } from '../../../core/ip/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import { groupBy } from '../../../core/sets.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { Backend, Detour } from '../../../ports/index.ts'
 import { addressesOf, portsOf } from '../frontends.ts'
 import { type Location, preferredEndpoints } from './topology.ts'

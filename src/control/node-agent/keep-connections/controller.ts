@@ -1,6 +1,6 @@
 /** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
-import { type DataPlane, hasQuirk } from '../../../core/data-plane.ts'
 import { type Address, sameAddress } from '../../../core/ip/index.ts'
+import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
 import {
   type DatagramSocket,
   KEEP_CONNECTIONS_METRICS,

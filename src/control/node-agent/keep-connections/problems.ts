@@ -1,8 +1,8 @@
 /** Where connections cannot be kept, and why. */
-import { type DataPlane, hasQuirk } from '../../../core/data-plane.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import type { Reason } from '../../../core/reason.ts'
-import { shortList } from '../../../core/words.ts'
+import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { NodeNetwork } from '../../../ports/index.ts'
 import { MAX_HOPS } from '../../../protocols/holders/index.ts'
 import { type DataPlaneProblem, dataPlaneProblem } from '../problems.ts'

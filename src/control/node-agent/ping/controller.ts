@@ -3,9 +3,9 @@
  * that attracts an address gets its packets.
  */
 import type { BGPAdvertisementResource, IPAddressPoolResource, NodeResource } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Address } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import type { Informer, NetworkInterface, PingKernel, Task } from '../../../ports/index.ts'
 import { changesAddresses } from '../../shared/cluster-use/index.ts'
 import type { FeatureOptions } from '../feature.ts'

@@ -22,7 +22,7 @@ import {
   prefixRange,
   rangeContains,
 } from '../../../core/ip/index.ts'
-import { selects } from '../../../core/labels.ts'
+import { selects } from '../../../core/kubernetes/labels.ts'
 import type { NetworkInterface, PingRules } from '../../../ports/index.ts'
 import { addressesOf, frontendsOf } from '../frontends.ts'
 import { PodNetwork } from '../pod-network.ts'

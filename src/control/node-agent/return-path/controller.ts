@@ -1,8 +1,8 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
 import { type BGPPeerResource, peerAddressesOf } from '../../../api/index.ts'
-import { isKubeProxy } from '../../../core/data-plane.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, parseAddress, splitZone } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
+import { isKubeProxy } from '../../../core/kubernetes/data-plane.ts'
 import {
   findClashes,
   GATEWAYS_ANNOTATION,

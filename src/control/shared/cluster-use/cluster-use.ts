@@ -1,7 +1,7 @@
 import type { NodeResource, ServiceResource } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type { Change, Clock, Informer, KubeApi, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
 import {

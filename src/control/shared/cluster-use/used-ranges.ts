@@ -9,8 +9,8 @@ import {
 } from '../../../api/index.ts'
 import { externalIPsOf, type UsedRange } from '../../../core/allocator/index.ts'
 import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
-import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
-import { handlesClass } from '../../../core/service.ts'
+import { type KubeObject, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
 import { isSpeakerState, nodeOfState } from '../config/index.ts'
 
 /** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */

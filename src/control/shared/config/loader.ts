@@ -1,10 +1,10 @@
 /** Applies the cluster's configuration as long as it is valid. */
 
 import type { ConfigSnapshot, ConfigurationStateResource, ParseOptions } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Config, formatProblem, type Problem, sameConfig } from '../../../core/config/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { objectKey } from '../../../core/object.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import type { Clock, Informer, KubeApi, Logger, Metrics, Random, Task } from '../../../ports/index.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../speaker-api/index.ts'
 import { WorkQueue } from '../queue.ts'

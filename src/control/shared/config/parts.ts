@@ -11,7 +11,7 @@ import {
   TCP_AO_SECRET,
 } from '../../../api/index.ts'
 import type { Config, Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 
 type List = keyof ConfigSnapshot
 

@@ -13,8 +13,8 @@ import {
   type NodeResource,
   type SecretResource,
 } from '../../../api/index.ts'
-import { selectedKeys } from '../../../core/labels.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import { selectedKeys } from '../../../core/kubernetes/labels.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import type { Change, Informer } from '../../../ports/index.ts'
 
 /** The controller has pools, communities and namespaces. The speaker has all of them. */

@@ -5,9 +5,9 @@ import {
   configurationStates,
   MAX_CONDITION_MESSAGE,
 } from '../../../api/index.ts'
-import { labelValue, shortenName } from '../../../core/labels.ts'
-import { apiVersionOf, type ObjectMeta, type OwnerReference } from '../../../core/object.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { labelValue, shortenName } from '../../../core/kubernetes/labels.ts'
+import { apiVersionOf, type ObjectMeta, type OwnerReference } from '../../../core/kubernetes/object.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import { type Clock, type Informer, type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 
 /** The result of the last attempt to load the configuration. */

@@ -1,8 +1,8 @@
 /** Which configuration is in force, as a JSON value for `metallbctl`. */
 import type { ConfigSnapshot } from '../../../api/index.ts'
 import type { Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
-import { objectKey } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { ConfigRefusal } from '../../../speaker-api/index.ts'
 
 /** The generation of each MetalLB object, by kind and name. Nodes and namespaces are not included. */

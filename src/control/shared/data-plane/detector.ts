@@ -1,6 +1,6 @@
 /** Learns what translates the Services on this node, and remembers it while that program is down. */
-import { type Cni, type DataPlane, dataPlaneOf, findCni, IPVS_INTERFACE } from '../../../core/data-plane.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
+import { type Cni, type DataPlane, dataPlaneOf, findCni, IPVS_INTERFACE } from '../../../core/kubernetes/data-plane.ts'
 import type { Clock, StreamTarget, Task } from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
 import { type HttpGet, type HttpResult, isRefused } from './http-get.ts'

@@ -1,6 +1,6 @@
 /** Which nodes announce each Service, by the status objects of the speakers. */
 import { INTERIM_OWNER_LABEL, type ServiceBGPStatusResource, type ServiceL2StatusResource } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 
 export interface Announcer {
   readonly node: string

@@ -5,7 +5,7 @@ import {
   type ReferenceGrantResource,
   type RouteResource,
 } from '../../../api/index.ts'
-import { type KubeObject, type ObjectRef, objectKey } from '../../../core/object.ts'
+import { type KubeObject, type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import type { Informer } from '../../../ports/index.ts'
 
 /** What the cache keeps of an Ingress, an HTTPRoute or a GRPCRoute. */

@@ -5,9 +5,9 @@ import {
   SERVICE_NAME_LABEL,
   type ServiceResource,
 } from '../../../api/index.ts'
-import { type ObjectRef, objectKey } from '../../../core/object.ts'
-import type { Reason } from '../../../core/reason.ts'
-import { handlesClass, REMOVE_ENDPOINTS_ANNOTATION } from '../../../core/service.ts'
+import { type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
+import { handlesClass, REMOVE_ENDPOINTS_ANNOTATION } from '../../../core/kubernetes/service.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { Announcer } from './announcers.ts'
 import type { RemovalVerdict } from './verdicts.ts'
 

@@ -1,6 +1,6 @@
 /** Sets the condition Ready of a Pod to False, as Kubernetes' node controller does later. Kubelet sets it back. */
 import { type PodResource, pods } from '../../../api/index.ts'
-import { formatTimestamp } from '../../../core/timestamp.ts'
+import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import { type Clock, type KubeApi, KubeError } from '../../../ports/index.ts'
 import type { PodOnNode } from './endpoints.ts'
 

@@ -10,8 +10,8 @@ import {
   type ServiceL2StatusResource,
   type ServiceResource,
 } from '../../../api/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { objectKey } from '../../../core/object.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import {
   type Clock,
   CONTROLLER_METRICS,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { configurationStates, nodes } from '../../../api/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { KubeError, type MemberEvent } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'

@@ -6,7 +6,7 @@ import {
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Informer, KubeApi, Task, Timer } from '../../../ports/index.ts'
 import { stateOf } from '../config/index.ts'
 import { WorkQueue } from '../queue.ts'

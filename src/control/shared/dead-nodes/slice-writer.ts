@@ -10,7 +10,7 @@ import {
   type PodResource,
   type ServiceResource,
 } from '../../../api/index.ts'
-import { type ObjectRef, objectKey } from '../../../core/object.ts'
+import { type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import { type Clock, type Informer, type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import { WorkQueue } from '../queue.ts'
 import { podOf, type SliceEndpoint, serviceRefOf } from './endpoints.ts'

@@ -1,5 +1,5 @@
 /** Decides from the speakers' reports which nodes are dead. */
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import { FRESH_MS, isFresh, type Report } from './report.ts'
 
 /** Only `nodeUnreachable` allows removing endpoints. */

@@ -1,6 +1,6 @@
 /** Watches the nodes whose speaker is missing, until it is back or Kubernetes has removed their endpoints. */
 import { type NodeResource, parseNode } from '../../../api/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Clock, Informer, Members } from '../../../ports/index.ts'
 import type { VerdictSource } from './node-verdicts.ts'
 import { hasFailed, type NodeVerdict } from './verdict.ts'

@@ -3,7 +3,7 @@
  * its speaker, so that the two times do not add up. Those who watch the node afterwards share these probes.
  */
 
-import { Subscriptions } from '../../../core/listeners.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Clock, FailureDetector, Members, Timer } from '../../../ports/index.ts'
 import type { VerdictSource } from './node-verdicts.ts'
 

@@ -1,7 +1,7 @@
 /** The verdicts of a speaker, which knows the other nodes from the membership and from their Node objects. */
 import type { NodeResource } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
 import type { FailureDetector, Informer, Members, Task, Timer } from '../../../ports/index.ts'
 import type { PeerCheck } from '../../../speaker-api/index.ts'
 import { NodeVerdicts, type VerdictListener } from './node-verdicts.ts'

@@ -1,5 +1,5 @@
 /** Decides from a probe whether a node still serves. */
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import { CONNECT_MS, PROGRAMS, type ProbeResult, type Program, RESPONSE_MS } from './probe.ts'
 
 /** `unproven`: nothing shows that the node serves, nor that it has failed, as behind a firewall. */

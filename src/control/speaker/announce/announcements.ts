@@ -11,8 +11,8 @@ import {
   sameAddresses,
 } from '../../../core/announcement/index.ts'
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
-import type { Reason } from '../../../core/reason.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome } from './protocol.ts'
 import type { Report } from './report.ts'

@@ -1,6 +1,6 @@
 import { type EndpointSliceResource, parseEndpoints, SERVICE_NAME_LABEL } from '../../../api/kubernetes/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import type { Endpoint } from '../../../core/service.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import type { Endpoint } from '../../../core/kubernetes/service.ts'
 import type { Change } from '../../../ports/index.ts'
 
 /** EndpointSlices by Service. One without the label belongs to none. */

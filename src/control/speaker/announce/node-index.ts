@@ -1,6 +1,6 @@
 import { type NodeResource, parseNode } from '../../../api/kubernetes/index.ts'
 import { canonicalText } from '../../../core/config/index.ts'
-import type { Node } from '../../../core/service.ts'
+import type { Node } from '../../../core/kubernetes/service.ts'
 import type { Change } from '../../../ports/index.ts'
 
 /** Present Node objects; deleted ones are forgotten. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { endpointSlices, services } from '../../../api/index.ts'
-import { PREFERRED_NODE_ANNOTATION } from '../../../core/service.ts'
+import { PREFERRED_NODE_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config, service, slice } from '../../../testing/announce-setup.ts'
 import { NODES } from '../../../testing/cluster-state.ts'

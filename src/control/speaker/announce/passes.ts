@@ -7,7 +7,7 @@ import {
   concernedServices,
   isAffected,
 } from '../../../core/announcement/index.ts'
-import { handlesClass } from '../../../core/service.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
 import { type Clock, type Logger, type Members, sleep } from '../../../ports/index.ts'
 import { type Announcements, DELETED, OTHER_CLASS } from './announcements.ts'
 import type { AnnounceProtocol } from './protocol.ts'

@@ -6,7 +6,7 @@ import type {
   NotAnnounced,
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
 
 /** A way to announce addresses to the network: BGP or layer 2. */

@@ -3,7 +3,7 @@
  * time.
  */
 import type { RecentChange } from '../../../core/announcement/index.ts'
-import type { Endpoint } from '../../../core/service.ts'
+import type { Endpoint } from '../../../core/kubernetes/service.ts'
 import type { Clock, Timer } from '../../../ports/index.ts'
 
 /**

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { ReasonCode } from '../../../core/reason.ts'
+import type { ReasonCode } from '../../../core/reasons/reason.ts'
 import { aService } from '../../../testing/cluster-state.ts'
 import { FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'

@@ -3,8 +3,8 @@
 import { services } from '../../../api/kubernetes/index.ts'
 import { type Announcement, liveAddresses, type NotAnnounced, type Step } from '../../../core/announcement/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import type { Reason, ReasonCode } from '../../../core/reason.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import type { Reason, ReasonCode } from '../../../core/reasons/reason.ts'
 import {
   type EventRecorder,
   eventTarget,

@@ -1,7 +1,7 @@
 import { parseService, type ServiceResource } from '../../../api/kubernetes/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { objectKey } from '../../../core/object.ts'
-import type { Service } from '../../../core/service.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
 import type { Change } from '../../../ports/index.ts'
 
 /** Every Service, parsed once, and which of them hold an address. */

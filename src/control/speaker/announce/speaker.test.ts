@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { endpointSlices, nodes, services } from '../../../api/kubernetes/index.ts'
 import type { Config } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { EXCLUDE_LABEL } from '../../../core/service.ts'
+import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import {
   announcing,
   type Bench,

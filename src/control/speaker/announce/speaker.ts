@@ -6,12 +6,12 @@ import {
   servingEndpoints,
   strandedBy,
 } from '../../../core/announcement/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Config, canonicalText } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { objectKey } from '../../../core/object.ts'
-import { type Service, withoutRecords } from '../../../core/service.ts'
-import { recordOf } from '../../../core/service-records.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import { type Service, withoutRecords } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import {
   type Change,
   type Counter,

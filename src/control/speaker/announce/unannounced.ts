@@ -1,7 +1,7 @@
 /** Why assigned Services are not announced here. */
 import type { Announcement, NotAnnounced } from '../../../core/announcement/index.ts'
-import { LastingProblems } from '../../../core/lasting-problems.ts'
-import type { Reason } from '../../../core/reason.ts'
+import { LastingProblems } from '../../../core/reasons/lasting-problems.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import { type Gauge, type Metrics, SPEAKER_METRICS } from '../../../ports/index.ts'
 
 /** What each protocol decided for a Service. */

@@ -8,8 +8,8 @@ import {
   explainLayer2,
   type NodeExplanation,
 } from '../../../core/announcement/index.ts'
-import type { Reason } from '../../../core/reason.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ElectionInputs } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import type { Announcements } from './announcements.ts'

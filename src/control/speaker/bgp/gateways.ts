@@ -1,4 +1,5 @@
 /** Follows the default gateways of the node, for BGPPeers with `metallb.io/peer-from`. */
+import { Listeners } from '../../../core/collections/listeners.ts'
 import {
   bgpPeerOf,
   type ConfiguredPeer,
@@ -9,7 +10,6 @@ import {
   resolvePeers,
 } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import { BGP_GATEWAY_METRICS, type DefaultNextHop, type DefaultRoutes, type Timer } from '../../../ports/index.ts'
 import type { NeighborState } from '../../../speaker-api/index.ts'
 import type { PeerContext } from './peer-context.ts'

@@ -1,6 +1,6 @@
 /** Accepts connections that routers open, from configured peers only. */
+import { SourceLimit } from '../../../core/collections/source-limit.ts'
 import { type Address, formatAddress, isLinkLocal } from '../../../core/ip/index.ts'
-import { SourceLimit } from '../../../core/source-limit.ts'
 import {
   type Clock,
   type Counter,

@@ -1,8 +1,8 @@
 /** The sessions of this process with BGPPeers. */
 
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { type BfdProfile, bgpPeerOf, type Peer } from '../../../core/config/index.ts'
 import { formatAddress, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import { sleep } from '../../../ports/index.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
 import { type NeighborState, type RouterTests, type SessionView, unsentFields } from '../../../speaker-api/index.ts'

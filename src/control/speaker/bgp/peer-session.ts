@@ -1,6 +1,6 @@
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { type BfdProfile, familiesOf } from '../../../core/config/index.ts'
 import type { Address, Prefix } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import { type NetworkInterface, type StreamTarget, sleep, type Timer } from '../../../ports/index.ts'
 import {
   type Agreed,

@@ -9,10 +9,10 @@ import {
   notForwarding,
   SharedRoutes,
 } from '../../../core/announcement/index.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { type BgpConfig, bgpPeerOf, gatewayOf, hasOwnEndpoint, type Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'

@@ -1,6 +1,6 @@
 /** Whether another node may withdraw a route because it relies on this node's sessions. */
 import { type Admitted, type ClusterState, mayMoveRoute, mayShareRoutes } from '../../../core/announcement/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 
 export class SessionReliance {
   exists = false

@@ -1,10 +1,10 @@
 /** BGPSessionState objects of this node's sessions, as frr-k8s writes them. */
 import { type BGPSessionStateResource, bgpSessionStates } from '../../../api/index.ts'
+import type { Subscribe } from '../../../core/collections/listeners.ts'
 import type { Peer } from '../../../core/config/index.ts'
 import { parseAddress, splitZone } from '../../../core/ip/index.ts'
-import { labelValue } from '../../../core/labels.ts'
-import type { Subscribe } from '../../../core/listeners.ts'
-import type { OwnerReference } from '../../../core/object.ts'
+import { labelValue } from '../../../core/kubernetes/labels.ts'
+import type { OwnerReference } from '../../../core/kubernetes/object.ts'
 import {
   atNextEvent,
   type Clock,

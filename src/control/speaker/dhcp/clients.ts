@@ -6,10 +6,10 @@ import {
   type NodeResource,
   parseDhcpLease,
 } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import type { DhcpLease, Surroundings } from '../../../core/dhcp/index.ts'
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
 import type {
   Change,
   Informer,

@@ -7,10 +7,10 @@ import {
   passesCheck,
   peerTag,
 } from '../../../core/announcement/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type {
   ApiIsolation,
   Clock,

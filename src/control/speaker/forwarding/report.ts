@@ -1,7 +1,7 @@
 /** Log lines, events on the Node and a gauge about the health check. */
 import { nodes } from '../../../api/kubernetes/index.ts'
 import { type Forwarding, notForwarding } from '../../../core/announcement/index.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import {
   type EventRecorder,
   eventTarget,

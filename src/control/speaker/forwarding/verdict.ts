@@ -2,7 +2,7 @@
  * Whether this node forwards Service traffic, from the results of the health check and the state of the other nodes.
  */
 import { type Forwarding, type NodeReport, passesCheck } from '../../../core/announcement/index.ts'
-import { type DataPlane, isKubeProxy, mayBeReplaced } from '../../../core/data-plane.ts'
+import { type DataPlane, isKubeProxy, mayBeReplaced } from '../../../core/kubernetes/data-plane.ts'
 
 /** How long the rules are trusted without kube-proxy. A restart or a rollout of kube-proxy takes less. */
 export const GRACE_MS = 30_000

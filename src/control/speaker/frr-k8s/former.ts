@@ -4,7 +4,7 @@
  */
 import { type BGPSessionStateResource, bgpSessionStates, frrConfigurations } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
-import { labelValue } from '../../../core/labels.ts'
+import { labelValue } from '../../../core/kubernetes/labels.ts'
 import { type Clock, type KubeApi, KubeError, type Logger, type Task, type Timer } from '../../../ports/index.ts'
 import { REFRESH_MS, requestRefresh } from './daemon.ts'
 import { isSessionWith } from './reports.ts'

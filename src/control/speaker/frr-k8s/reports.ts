@@ -1,10 +1,10 @@
 /** What frr-k8s reports about this node: its BGPSessionStates, and its FRRNodeState. */
 
 import type { BGPSessionStateResource, FRRNodeStateResource } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
-import { labelValue } from '../../../core/labels.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
+import { labelValue } from '../../../core/kubernetes/labels.ts'
 import type { Informer } from '../../../ports/index.ts'
 import type { ConfigRefusal } from '../../../speaker-api/index.ts'
 import { peerStatusName, peerText } from '../bgp/index.ts'

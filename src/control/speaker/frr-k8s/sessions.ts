@@ -3,11 +3,11 @@
  */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import { acceptsPrepend, familiesOf, type Peer, routerOf, zoneOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
-import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
-import { worded } from '../../../core/reason.ts'
+import { apiVersionOf, type OwnerReference } from '../../../core/kubernetes/object.ts'
+import { worded } from '../../../core/reasons/reason.ts'
 import {
   type Clock,
   type EventRecorder,

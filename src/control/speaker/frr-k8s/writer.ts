@@ -1,6 +1,6 @@
 /** Keeps one FRRConfiguration as desired, with few writes. */
 import { type FRRConfigurationResource, frrConfigurations } from '../../../api/index.ts'
-import type { ObjectRef, OwnerReference } from '../../../core/object.ts'
+import type { ObjectRef, OwnerReference } from '../../../core/kubernetes/object.ts'
 import { type Clock, type Informer, type KubeApi, KubeError, type Logger, type Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { WorkQueue } from '../../shared/queue.ts'

@@ -1,7 +1,7 @@
 /** METALLB_BGP_TYPE=frr: an FRR beside the speaker runs BGP. */
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { familiesOf, type Peer } from '../../../core/config/index.ts'
 import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../ports/index.ts'
 import { type NeighborState, type SessionView, unsentFields } from '../../../speaker-api/index.ts'
 import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'

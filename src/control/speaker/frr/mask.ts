@@ -2,7 +2,7 @@
  * Masks FRR's configuration, and what FRR says about it. Its daemons have too many commands with keys to list them, so
  * only the lines listed here stay.
  */
-import { nearestName } from '../../../core/nearest.ts'
+import { nearestName } from '../../../core/text/nearest.ts'
 
 export const REDACTED = '<redacted>'
 

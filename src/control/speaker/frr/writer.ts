@@ -1,6 +1,6 @@
 /** Keeps FRR's configuration equal to the settings and routes of the speaker. */
 
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { type Clock, type FrrReloader, type FrrResult, type Logger, sleep, type Timer } from '../../../ports/index.ts'
 import { type Block, textOf } from './block.ts'
 import { updateBetween, withdraws } from './changes.ts'

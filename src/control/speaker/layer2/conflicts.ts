@@ -1,6 +1,6 @@
 import { type ServiceResource, services as serviceType } from '../../../api/kubernetes/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
 import {
   type AddressClaim,
   type AddressClaims,

@@ -12,9 +12,9 @@ import {
   namedInterfaces,
   presentInterfaces,
 } from '../../../core/announcement/index.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Config } from '../../../core/config/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
 import type { AnnouncedAddress, Layer2Responder, LinkPublisher } from '../../../ports/index.ts'
 import type { ClientsView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '../announce/index.ts'

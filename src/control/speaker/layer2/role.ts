@@ -1,5 +1,5 @@
 /** What this node does for a layer 2 address. Every exception to the result of the election is made here. */
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ElectionOutcome, Role } from '../announce/index.ts'
 
 export interface RoleFacts {

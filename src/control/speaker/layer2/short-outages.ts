@@ -4,7 +4,7 @@
  */
 import { nodes } from '../../../api/kubernetes/index.ts'
 import { admit, type ClusterState, Layer2Planner } from '../../../core/announcement/index.ts'
-import { handlesClass } from '../../../core/service.ts'
+import { handlesClass } from '../../../core/kubernetes/service.ts'
 import { type Clock, type EventRecorder, eventTarget, type FailureDetector, type Logger } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 

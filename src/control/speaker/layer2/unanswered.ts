@@ -5,9 +5,9 @@
  */
 import type { ServiceResource } from '../../../api/kubernetes/index.ts'
 import type { Admitted, Layer2Decision } from '../../../core/announcement/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, formatAddress, isInSubnet } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { objectKey } from '../../../core/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import {
   type AddressScans,
   type Clock,

@@ -1,6 +1,6 @@
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, formatAddress, isInSubnet, type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type {
   AddressClaim,
   AddressClaims,

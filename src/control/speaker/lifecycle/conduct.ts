@@ -1,5 +1,5 @@
 /** What a state means for the announcements, and what it is called. */
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { Standing } from '../../../ports/index.ts'
 import type { SpeakerStateName } from '../../../speaker-api/index.ts'
 import { DURATIONS } from './durations.ts'

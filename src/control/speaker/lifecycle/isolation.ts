@@ -1,6 +1,6 @@
 /** Whether this node is cut off, and from what. All other code only observes, or reads the result. */
 import type { Minority } from '../../../core/announcement/index.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import { DURATIONS } from './durations.ts'
 import type { Facts, Losses, State } from './state.ts'
 

@@ -1,7 +1,7 @@
 /** Gathers the facts for `step`, and performs its effects. */
 
 import { nodeOutdated, passesCheck } from '../../../core/announcement/index.ts'
-import { Listeners, Subscriptions } from '../../../core/listeners.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type {
   Clock,
   Connectivity,

@@ -4,9 +4,9 @@
  * their addresses at once. It restarts only when that helps: when its Pod has an address that the node has.
  */
 import { type PodResource, pods as podType } from '../../../api/kubernetes/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import type { ObjectRef } from '../../../core/object.ts'
+import type { ObjectRef } from '../../../core/kubernetes/object.ts'
 import {
   type Clock,
   type EventRecorder,

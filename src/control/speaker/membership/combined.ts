@@ -1,6 +1,6 @@
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { type Address, type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import type {
   Clock,
   DirectEvidence,

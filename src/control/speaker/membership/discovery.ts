@@ -1,7 +1,7 @@
 import type { PodResource } from '../../../api/kubernetes/index.ts'
+import { memoized } from '../../../core/collections/memoized.ts'
 import type { Family } from '../../../core/ip/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { memoized } from '../../../core/memoized.ts'
 import type { Informer } from '../../../ports/index.ts'
 
 /** The other speakers: their Pods, from an informer limited to namespace and labels, or a fixed list of addresses. */

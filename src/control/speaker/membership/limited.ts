@@ -1,4 +1,4 @@
-import { SourceLimit } from '../../../core/source-limit.ts'
+import { SourceLimit } from '../../../core/collections/source-limit.ts'
 import type { Clock, DatagramSocket } from '../../../ports/index.ts'
 
 export interface LimitedOptions {

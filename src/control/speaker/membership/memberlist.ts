@@ -1,6 +1,6 @@
+import { Listeners } from '../../../core/collections/listeners.ts'
+import { memoized } from '../../../core/collections/memoized.ts'
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import { memoized } from '../../../core/memoized.ts'
 import {
   type Clock,
   type DatagramSocket,

@@ -1,4 +1,4 @@
-import type { Subscribe } from '../../../core/listeners.ts'
+import type { Subscribe } from '../../../core/collections/listeners.ts'
 import {
   atNextEvent,
   type Clock,

@@ -1,6 +1,6 @@
 /** Tells the log and the listeners what has changed in the membership. */
 import type { Minority } from '../../../core/announcement/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import type { Logger, MemberEvent } from '../../../ports/index.ts'
 import { updateOf } from './changes.ts'
 import { logMinority, sameMinority } from './majority.ts'

@@ -4,7 +4,7 @@ import {
   type ServiceResource,
   services as serviceType,
 } from '../../../api/index.ts'
-import { refOf } from '../../../core/object.ts'
+import { refOf } from '../../../core/kubernetes/object.ts'
 import {
   type EventRecorder,
   eventTarget,

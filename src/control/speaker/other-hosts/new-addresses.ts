@@ -1,5 +1,5 @@
 import type { ServiceResource } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { Change } from '../../../ports/index.ts'
 
 /** The addresses that were assigned while this speaker watched, and that no node has announced by layer 2 yet. */

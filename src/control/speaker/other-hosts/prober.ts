@@ -1,6 +1,6 @@
 import type { ServiceResource } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
 import type {
   AddressClaim,
   AddressClaims,

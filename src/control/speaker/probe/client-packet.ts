@@ -1,8 +1,8 @@
 /** Sends the first packet of a client over the network to another node, which should forward it to the endpoints. */
 
 import { parseService } from '../../../api/kubernetes/index.ts'
-import { mayBeReplaced } from '../../../core/data-plane.ts'
 import { type Address, formatAddress, isInSubnet, type Mac, sameAddress } from '../../../core/ip/index.ts'
+import { mayBeReplaced } from '../../../core/kubernetes/data-plane.ts'
 import type { NetworkInterface } from '../../../ports/index.ts'
 import type { ClientAttempt } from '../../../speaker-api/index.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'

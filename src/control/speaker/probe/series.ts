@@ -1,7 +1,7 @@
 /** Sends many test packets during a trace: enough to meet every endpoint, and to show that some are lost. */
 import { parseService } from '../../../api/index.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
-import { groupBy } from '../../../core/sets.ts'
 import { type Clock, sleep, TRACE_MARK } from '../../../ports/index.ts'
 import { datagramFrame, resetFrame, type SynPacket, synFrame } from '../../../protocols/tcp/index.ts'
 import { IDS_OF_SERIES, type Series } from '../../../speaker-api/index.ts'

@@ -4,7 +4,6 @@
  */
 
 import { parseService } from '../../../api/kubernetes/index.ts'
-import { mayBeReplaced } from '../../../core/data-plane.ts'
 import {
   type Address,
   formatAddress,
@@ -16,6 +15,7 @@ import {
   prefixRange,
   sameAddress,
 } from '../../../core/ip/index.ts'
+import { mayBeReplaced } from '../../../core/kubernetes/data-plane.ts'
 import type { NetworkInterface, RequestCounts } from '../../../ports/index.ts'
 import { rpFilterOf } from '../../../ports/index.ts'
 import type { ClientPath, FacingInterface, NeighborAnswer, NodeFacts, ProbeAnswer } from '../../../speaker-api/index.ts'

@@ -1,7 +1,7 @@
 /** Connects from this node to the endpoints of a Service, and to its addresses. */
 import { parseEndpoints } from '../../../api/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
-import type { Service } from '../../../core/service.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
 import { tryConnection } from './connection.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'

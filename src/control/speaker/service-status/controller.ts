@@ -1,7 +1,7 @@
 import { INTERIM_OWNER_LABEL, NOT_SENT_ANNOTATION } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Hash } from '../../../core/election/index.ts'
-import { Subscriptions } from '../../../core/listeners.ts'
-import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/object.ts'
+import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
 import {
   type Change,
   type Clock,

@@ -1,7 +1,7 @@
 /** The desired content of a ServiceL2Status or ServiceBGPStatus. */
 import { INTERIM_OWNER_LABEL, NOT_SENT_ANNOTATION } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
-import { type KubeObject, type ObjectMeta, type OwnerReference, objectKey } from '../../../core/object.ts'
+import { type KubeObject, type ObjectMeta, type OwnerReference, objectKey } from '../../../core/kubernetes/object.ts'
 
 export const NODE_LABEL = 'metallb.io/node'
 export const NAME_LABEL = 'metallb.io/service-name'

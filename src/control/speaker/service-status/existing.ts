@@ -1,4 +1,4 @@
-import { isSameVersion, type ObjectRef, objectKey } from '../../../core/object.ts'
+import { isSameVersion, type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import type { Clock } from '../../../ports/index.ts'
 import { AwaitedVersions } from '../../shared/awaited-versions.ts'
 import type { ServiceStatusResource } from './desired.ts'

@@ -1,4 +1,4 @@
-import { type ResourceType, refOf } from '../../../core/object.ts'
+import { type ResourceType, refOf } from '../../../core/kubernetes/object.ts'
 import type { Clock, KubeApi, Logger, Random } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { NAME_LABEL, NODE_LABEL, type ServiceStatusResource, serviceOf } from './desired.ts'

@@ -1,6 +1,6 @@
 /** Finds advertisements that set different values of an attribute for the same BGP update. */
+import { intersects } from '../../collections/sets.ts'
 import type { Family } from '../../ip/index.ts'
-import { intersects } from '../../sets.ts'
 import type { BgpAdvertisement } from '../bgp.ts'
 
 /** The fields that matter. */

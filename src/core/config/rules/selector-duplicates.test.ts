@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { LabelSelector } from '../../labels.ts'
+import type { LabelSelector } from '../../kubernetes/labels.ts'
 import { selectorDuplicates } from './selector-duplicates.ts'
 
 const zoneIn = (...values: string[]) => ({ key: 'zone', operator: 'In', values })

@@ -1,6 +1,11 @@
 /** Finds duplicates in a list of selectors. */
-import { excerpt } from '../../excerpt.ts'
-import { formatRequirement, formatSelector, type LabelSelector, type SelectorRequirement } from '../../labels.ts'
+import {
+  formatRequirement,
+  formatSelector,
+  type LabelSelector,
+  type SelectorRequirement,
+} from '../../kubernetes/labels.ts'
+import { excerpt } from '../../text/excerpt.ts'
 import type { Finding } from '../problems.ts'
 import { firstDuplicate } from './duplicates.ts'
 

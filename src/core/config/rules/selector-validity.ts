@@ -1,6 +1,6 @@
 /** Checks the operators, keys and values of a label selector. */
-import { excerpt } from '../../excerpt.ts'
-import type { LabelSelector, SelectorRequirement } from '../../labels.ts'
+import type { LabelSelector, SelectorRequirement } from '../../kubernetes/labels.ts'
+import { excerpt } from '../../text/excerpt.ts'
 import type { Finding } from '../problems.ts'
 
 const NAME_TEXT =

@@ -1,9 +1,9 @@
 /** Finds the field by which the nearest advertisement misses a Service. */
 
 import { formatCommunity } from '../../../core/config/index.ts'
-import { selects } from '../../../core/labels.ts'
+import { selects } from '../../../core/kubernetes/labels.ts'
 import { poolHas } from '../../../core/link-prefix/index.ts'
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { parsedConfig } from '../../source/index.ts'
 import type { ServiceSubject } from '../facts.ts'
 import type { Details, Fault } from '../finding.ts'

@@ -1,8 +1,8 @@
 /** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
 
 import { COMMON_NODE_FIX, OWN_NODE_FIX } from '../../../core/announcement/index.ts'
-import type { AnnouncementCode, ReasonCode } from '../../../core/reason.ts'
-import { shortList } from '../../../core/words.ts'
+import type { AnnouncementCode, ReasonCode } from '../../../core/reasons/reason.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { FacingInterface } from '../../../speaker-api/index.ts'
 
 type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'

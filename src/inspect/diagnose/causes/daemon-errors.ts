@@ -1,5 +1,5 @@
 /** Words the errors that daemons report. MetalLB's own part stays whole; only that of other programs is shortened. */
-import { formatReason } from '../../../core/reason.ts'
+import { formatReason } from '../../../core/reasons/reason.ts'
 import type { ConfigRefusal } from '../../../speaker-api/index.ts'
 import type { LogLine } from '../evidence.ts'
 import { quoted } from '../finding.ts'

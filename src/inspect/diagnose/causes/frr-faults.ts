@@ -1,6 +1,6 @@
 /** Says why FRR lacks a neighbor or a route that the speaker has given to it, and where to look. */
 import { configurationName } from '../../../control/speaker/frr-k8s/index.ts'
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { FrrAddition, Withheld } from '../evidence.ts'
 import type { Fault } from '../finding.ts'
 import { isBfdReset } from '../foreign/frr.ts'

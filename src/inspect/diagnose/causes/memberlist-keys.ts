@@ -1,5 +1,5 @@
 /** Finds speakers that cannot decrypt each other's packets. */
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { RefusedPacket, SpeakerState } from '../../../speaker-api/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import { type Finding, warn } from '../finding.ts'

@@ -1,6 +1,6 @@
 /** Why a Service has no endpoint: from its selector to the workload, the Pods and the EndpointSlices. */
 import { type PodResource, SERVICE_NAME_LABEL } from '../../../api/index.ts'
-import { excerpt } from '../../../core/excerpt.ts'
+import { excerpt } from '../../../core/text/excerpt.ts'
 import { whyIdle } from '../../explain/index.ts'
 import { endpointsOf, type ServiceSubject, slicesOf } from '../facts.ts'
 import { type Fault, type Finding, fail } from '../finding.ts'

@@ -1,5 +1,5 @@
 /** What is left to test when everything inside the cluster works: the client and the router. */
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { internalAddresses } from '../collect/probers.ts'
 import {
   addressesOf,

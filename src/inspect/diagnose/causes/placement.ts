@@ -1,7 +1,7 @@
 /** On which nodes a Pod may run, as far as its selector, affinity and tolerations tell. */
 import type { NodeResource, PodResource } from '../../../api/index.ts'
-import { formatSelector, selectorMatches } from '../../../core/labels.ts'
-import { shortList } from '../../../core/words.ts'
+import { formatSelector, selectorMatches } from '../../../core/kubernetes/labels.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import type { Fault } from '../finding.ts'
 import { foundUnder, keysOf, nearestFirst } from './selectors.ts'

@@ -1,6 +1,6 @@
 /** Says why a Pod is not ready, from its node, its status, its events and its log: whichever is most specific. */
 import type { PodResource } from '../../../api/index.ts'
-import { times } from '../../../core/words.ts'
+import { times } from '../../../core/text/words.ts'
 import { awaitedKeyIn, pullErrorOf } from '../../explain/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import type { LogLine } from '../evidence.ts'

@@ -1,4 +1,4 @@
-import { counted } from '../../../core/words.ts'
+import { counted } from '../../../core/text/words.ts'
 import { unsentRoutes } from '../../../speaker-api/index.ts'
 import type { ServiceSubject } from '../facts.ts'
 import { type Details, type Finding, fail, warn } from '../finding.ts'

@@ -1,9 +1,9 @@
 /** Says what a selector wants, and what is there instead. */
-import { formatSelector, type LabelSelector, type Labels } from '../../../core/labels.ts'
-import { nearest } from '../../../core/nearest.ts'
-import type { KubeObject } from '../../../core/object.ts'
-import { EXCLUDE_LABEL } from '../../../core/service.ts'
-import { shortList } from '../../../core/words.ts'
+import { formatSelector, type LabelSelector, type Labels } from '../../../core/kubernetes/labels.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
+import { nearest } from '../../../core/text/nearest.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { Cluster } from '../../source/index.ts'
 
 /** `rack=b, no label zone`. */

@@ -1,7 +1,7 @@
 /** The BGP sessions of a Service, a node or a BGPPeer in one form. */
 import type { BGPPeerResource } from '../../../api/index.ts'
 import { isLinkLocal, parseAddress, splitZone } from '../../../core/ip/index.ts'
-import { times } from '../../../core/words.ts'
+import { times } from '../../../core/text/words.ts'
 import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionView } from '../../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster } from '../../source/index.ts'
 import { internalAddresses, nodeWith } from '../collect/probers.ts'

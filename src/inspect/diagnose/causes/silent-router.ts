@@ -1,6 +1,6 @@
 /** Why a BGP session is down if the router gives no reason: by how it answers the node's test connections. */
 import { splitZone } from '../../../core/ip/index.ts'
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { Candidate, Details } from '../finding.ts'
 import { endedByBfd, notApplied } from './frr-faults.ts'
 import {

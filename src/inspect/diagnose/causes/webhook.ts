@@ -1,6 +1,6 @@
 /** Why the API server does not reach the webhook: each object on the path is compared with the controller. */
 import type { PodResource } from '../../../api/index.ts'
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { areUnread, containerOf, podsOf, settingOf } from '../../source/index.ts'
 import type { Known } from '../facts.ts'
 import type { Fault } from '../finding.ts'

@@ -1,7 +1,7 @@
 /** Reads what may keep a process of MetalLB from the API server: its permissions, NetworkPolicies, another's Lease. */
 import type { NetworkPolicyResource, PodResource } from '../../../api/index.ts'
-import { selectorMatches } from '../../../core/labels.ts'
-import type { KubeObject } from '../../../core/object.ts'
+import { selectorMatches } from '../../../core/kubernetes/labels.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import { controllerTrouble, whyIdle } from '../../explain/index.ts'
 import {
   CONTROLLER_LEASE,

@@ -1,7 +1,7 @@
 /** Reads what a process complains about from the end of its log. */
 import type { PodResource } from '../../../api/index.ts'
-import { excerpt } from '../../../core/excerpt.ts'
-import { type ObjectMeta, objectKey } from '../../../core/object.ts'
+import { type ObjectMeta, objectKey } from '../../../core/kubernetes/object.ts'
+import { excerpt } from '../../../core/text/excerpt.ts'
 import { deniedActionIn, MAX_LOG_PAUSE_MS } from '../../../ports/index.ts'
 import { type Component, type LiveCluster, tried } from '../../source/index.ts'
 import { wholeLine } from '../causes/daemon-errors.ts'

@@ -11,8 +11,8 @@ import {
   sessionState,
   troubleOf,
 } from '../../../control/speaker/frr/index.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import { groupBy } from '../../../core/sets.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../../source/index.ts'
 import type { Evidence, FrrReport, FrrSession, Withheld } from '../evidence.ts'
 

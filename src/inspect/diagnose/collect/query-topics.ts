@@ -1,5 +1,5 @@
 /** Queries a running cluster, and the speakers that it concerns, about a node, a peer or the configuration. */
-import type { KubeObject } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import { KubeError } from '../../../ports/index.ts'
 import type { NeighborState } from '../../../speaker-api/index.ts'
 import { Failed } from '../../failed.ts'

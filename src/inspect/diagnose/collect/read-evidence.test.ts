@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { PodResource, ServiceResource } from '../../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError } from '../../../ports/index.ts'
 import { object, pod, service } from '../../../testing/cluster-objects.ts'
 import { aCluster, byNode, type Fault } from '../../../testing/diagnosis.ts'

@@ -1,8 +1,8 @@
 /** Reads the evidence about Pods, logs, certificates, routers and the API server, each only if something is wrong. */
 import { isOldConfigMap, type PodResource, type ServiceResource } from '../../../api/index.ts'
-import { formatSelector, type Labels, selectorMatches } from '../../../core/labels.ts'
-import { objectKey } from '../../../core/object.ts'
-import type { Reason } from '../../../core/reason.ts'
+import { formatSelector, type Labels, selectorMatches } from '../../../core/kubernetes/labels.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ServiceView } from '../../../speaker-api/index.ts'
 import { membersOf, whyIdle } from '../../explain/index.ts'
 import {

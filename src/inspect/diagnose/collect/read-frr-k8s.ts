@@ -1,6 +1,6 @@
 import { configurationName } from '../../../control/speaker/frr-k8s/index.ts'
-import { selectorMatches } from '../../../core/labels.ts'
-import { objectKey } from '../../../core/object.ts'
+import { selectorMatches } from '../../../core/kubernetes/labels.ts'
+import { objectKey } from '../../../core/kubernetes/object.ts'
 import { whyIdle } from '../../explain/index.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, listKind, podsOf, tried } from '../../source/index.ts'
 import type { Evidence, FrrAddition } from '../evidence.ts'

@@ -1,6 +1,6 @@
 /** Finds the Deployment, StatefulSet or DaemonSet that should create a missing Pod. */
 import type { DeploymentResource } from '../../../api/index.ts'
-import { type Labels, selectorMatches } from '../../../core/labels.ts'
+import { type Labels, selectorMatches } from '../../../core/kubernetes/labels.ts'
 import { type LiveCluster, listKind, messageIn, tried, typeOfKind } from '../../source/index.ts'
 import type { Evidence, Role, Workload } from '../evidence.ts'
 import { isCreateForbidden } from '../foreign/kubernetes.ts'

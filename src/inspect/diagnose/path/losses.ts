@@ -1,5 +1,5 @@
 /** How a problem is declared that names a located loss, and the words that such problems share. */
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { endpointsOf, hasLocalPolicy, type ServiceSubject, type Tests } from '../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../finding.ts'
 import { GUIDE, type Problem } from '../problem.ts'

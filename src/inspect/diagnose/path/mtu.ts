@@ -1,5 +1,5 @@
 /** The words for a path that loses large packets. */
-import { groupBy } from '../../../core/sets.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { MTU_ADVICE } from '../causes/advice.ts'
 import type { Tests } from '../facts.ts'
 import type { Details } from '../finding.ts'

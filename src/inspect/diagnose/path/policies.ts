@@ -1,6 +1,6 @@
 /** What may treat the test packets of nodes differently from those of clients: NetworkPolicies, and filters in Pods. */
 import type { PolicyRule } from '../../../api/index.ts'
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import type { Backend } from '../evidence.ts'
 import { hasLocalPolicy, isInRange, slicesOf, type Tests } from '../facts.ts'
 import type { Details } from '../finding.ts'

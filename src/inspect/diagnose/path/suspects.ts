@@ -1,5 +1,5 @@
 /** What can keep a packet from each hop. The less is known of a loss, the more of these remain. */
-import { shortList } from '../../../core/words.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { hasLocalPolicy, probeOn, type Tests } from '../facts.ts'
 import type { Candidate } from '../finding.ts'
 import { isSporadic } from './locate.ts'

@@ -1,5 +1,5 @@
 /** What the nodes found when they connected to the endpoints. It helps to name the cause of a loss. */
-import { groupBy } from '../../../core/sets.ts'
+import { groupBy } from '../../../core/collections/sets.ts'
 import { endpointsOf, hasLocalPolicy, type Tests } from '../facts.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
 

@@ -1,5 +1,5 @@
 /** Chooses what is shown of a diagnosis: the verdict, a line for each phase, and details only for what fails. */
-import { sentence, shortList } from '../../../core/words.ts'
+import { sentence, shortList } from '../../../core/text/words.ts'
 import type { Diagnosis } from '../diagnose.ts'
 import { type Phase, type Status, sentenceOf } from '../finding.ts'
 import type { Stop } from '../path/route.ts'

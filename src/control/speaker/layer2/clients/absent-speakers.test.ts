@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { admit } from '../../../../core/announcement/index.ts'
 import { parseAddress } from '../../../../core/ip/index.ts'
-import type { Node, Service } from '../../../../core/service.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../../../../core/service.ts'
+import type { Node, Service } from '../../../../core/kubernetes/service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../../../../core/kubernetes/service.ts'
 import {
   aClusterState,
   aNode,

@@ -7,7 +7,7 @@ import {
   whyNotForwarding,
 } from '../../../../core/announcement/index.ts'
 import { formatAddress, type Mac } from '../../../../core/ip/index.ts'
-import type { Reason } from '../../../../core/reason.ts'
+import type { Reason } from '../../../../core/reasons/reason.ts'
 import type { Clock } from '../../../../ports/index.ts'
 import type { VerdictSource } from '../../../shared/node-verdict/index.ts'
 import { DURATIONS } from './durations.ts'

@@ -1,7 +1,7 @@
 /** Where the clients of one Service send their packets, as far as this node knows, and what can change that. */
 import type { ClusterState } from '../../../../core/announcement/index.ts'
 import type { Mac } from '../../../../core/ip/index.ts'
-import type { Reason } from '../../../../core/reason.ts'
+import type { Reason } from '../../../../core/reasons/reason.ts'
 
 export type Clients = { readonly at: 'here' } | BeingCalled | WithOwner | Staying
 

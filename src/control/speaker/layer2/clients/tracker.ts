@@ -1,8 +1,8 @@
 /** Keeps the value of each Service, sends events through `step`, and asks the responder for gratuitous packets. */
 import type { ServiceResource } from '../../../../api/index.ts'
+import { Listeners, Subscriptions } from '../../../../core/collections/listeners.ts'
 import type { Address } from '../../../../core/ip/index.ts'
-import { Listeners, Subscriptions } from '../../../../core/listeners.ts'
-import { objectKey } from '../../../../core/object.ts'
+import { objectKey } from '../../../../core/kubernetes/object.ts'
 import type {
   AddressClaims,
   ApiIsolation,

@@ -1,4 +1,4 @@
-import { Listeners } from '../../../../core/listeners.ts'
+import { Listeners } from '../../../../core/collections/listeners.ts'
 import type { NodeVerdict, VerdictSource } from '../../../shared/node-verdict/index.ts'
 
 /** Follows the probes of the nodes that clients still use although their speaker is absent. */

@@ -1,7 +1,7 @@
 /** Problems of a Service whose address a DHCP server hands out. */
 import { DHCP_INTERFACE_ANNOTATION, dhcpLeases, parseService } from '../../../../api/index.ts'
 import { type DhcpLease, type LeaseProblem, leaseText } from '../../../../core/dhcp/index.ts'
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { leasesOf } from '../../../source/index.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'

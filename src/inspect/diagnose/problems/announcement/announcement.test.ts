@@ -1,4 +1,4 @@
-import type { Reason } from '../../../../core/reason.ts'
+import type { Reason } from '../../../../core/reasons/reason.ts'
 import { object, pod, service } from '../../../../testing/cluster-objects.ts'
 import {
   aboutService,

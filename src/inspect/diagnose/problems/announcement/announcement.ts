@@ -1,6 +1,6 @@
 /** Problems of a Service that no node announces. */
-import type { ReasonCode } from '../../../../core/reason.ts'
-import { counted, shortList } from '../../../../core/words.ts'
+import type { ReasonCode } from '../../../../core/reasons/reason.ts'
+import { counted, shortList } from '../../../../core/text/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { limitedToNodes, notInForce, whyNoInterface, whyNotSelected } from '../../causes/advertisements.ts'
 import { adviceAgainst } from '../../causes/advice.ts'

@@ -8,8 +8,8 @@ import {
   notForwarding,
   objections,
 } from '../../../../core/announcement/index.ts'
-import type { Reason, ReasonCode } from '../../../../core/reason.ts'
-import { EXCLUDE_LABEL } from '../../../../core/service.ts'
+import { EXCLUDE_LABEL } from '../../../../core/kubernetes/service.ts'
+import type { Reason, ReasonCode } from '../../../../core/reasons/reason.ts'
 import type { ServiceView } from '../../../../speaker-api/index.ts'
 import { speakerOptions } from '../../../source/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'

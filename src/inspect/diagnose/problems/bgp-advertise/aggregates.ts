@@ -1,7 +1,7 @@
 /** Routes that cover more than the Service's address. */
 import { parseEndpoints, parseService } from '../../../../api/index.ts'
 import { parsePrefix, prefixRange, rangeContains } from '../../../../core/ip/index.ts'
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { type ServiceSubject, slicesOf } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'

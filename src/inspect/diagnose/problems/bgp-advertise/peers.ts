@@ -1,4 +1,4 @@
-import { selects } from '../../../../core/labels.ts'
+import { selects } from '../../../../core/kubernetes/labels.ts'
 import type { ServiceView } from '../../../../speaker-api/index.ts'
 import type { Cluster } from '../../../source/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'

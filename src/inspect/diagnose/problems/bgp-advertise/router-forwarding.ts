@@ -1,5 +1,5 @@
 /** Problems of BGP routers that get the route: test packets that nodes send to them do not come to the right node. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { advertisementOf } from '../../causes/advertisements.ts'
 import { blackhole } from '../../causes/communities.ts'
 import { downFor } from '../../causes/session-causes.ts'

@@ -1,6 +1,6 @@
 /** BGP sessions without a known fault: they work, or their state is unknown. */
 
-import { counted } from '../../../../core/words.ts'
+import { counted } from '../../../../core/text/words.ts'
 import { isPartlySent } from '../../causes/routes.ts'
 import {
   advertising,

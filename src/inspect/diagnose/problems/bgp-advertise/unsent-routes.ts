@@ -1,6 +1,6 @@
 /** Problems of BGP sessions that are up, and do not carry a route. */
 
-import { counted } from '../../../../core/words.ts'
+import { counted } from '../../../../core/text/words.ts'
 import { type UnsentRoute, unsentRoutes } from '../../../../speaker-api/index.ts'
 import { adviceOnUnsentFamily } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'

@@ -1,7 +1,7 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
+import { groupBy } from '../../../../core/collections/sets.ts'
 import { formatProblem } from '../../../../core/config/index.ts'
-import { groupBy } from '../../../../core/sets.ts'
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../../speaker-api/index.ts'
 import { lintCluster } from '../../../explain/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../../core/object.ts'
+import type { KubeObject } from '../../../../core/kubernetes/object.ts'
 import type { Connection } from '../../../../speaker-api/index.ts'
 import { service, slice } from '../../../../testing/cluster-objects.ts'
 import { aboutService, byNode, closed, type Fault, IP, probed, TO, testPhase } from '../../../../testing/diagnosis.ts'

@@ -1,6 +1,6 @@
 /** Problems of the endpoints: they do not answer, on their own node or from others. */
-import { excerpt } from '../../../../core/excerpt.ts'
-import { shortList } from '../../../../core/words.ts'
+import { excerpt } from '../../../../core/text/excerpt.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { endpointsOf, hasLostItsPod, notProbed, type ServiceSubject } from '../../facts.ts'
 import { type Details, pass, skipped, unknown } from '../../finding.ts'
 import { lossProblem, sendersOf } from '../../path/losses.ts'

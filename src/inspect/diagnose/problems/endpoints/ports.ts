@@ -1,7 +1,7 @@
 /** Mistakes in a Service or its Pods for which an endpoint accepts no connection: port, protocol, family, selector. */
 
 import type { PodResource } from '../../../../api/index.ts'
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { podTroubleOf } from '../../causes/pod-trouble.ts'
 import { labelsUnder } from '../../causes/selectors.ts'

@@ -1,5 +1,5 @@
 /** An endpoint answers some nodes, and does not answer the others or the packets of clients. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { nodeWith } from '../../collect/probers.ts'
 import { hasLocalPolicy, type ServiceSubject } from '../../facts.ts'
 import { type Description, endpointAt, lossProblem, RULES, share } from '../../path/losses.ts'

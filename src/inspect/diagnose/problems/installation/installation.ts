@@ -1,6 +1,6 @@
 /** Problems of the installation as a whole, and of the controller. */
-import type { Reason } from '../../../../core/reason.ts'
-import { groupBy } from '../../../../core/sets.ts'
+import { groupBy } from '../../../../core/collections/sets.ts'
+import type { Reason } from '../../../../core/reasons/reason.ts'
 import { controllerTrouble, nodeAgentsOf } from '../../../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../../../source/index.ts'
 import { logEvidence, shortLine, wholeLine } from '../../causes/daemon-errors.ts'

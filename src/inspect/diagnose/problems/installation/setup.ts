@@ -1,6 +1,6 @@
 /** Mistakes in how controller and speakers are set up: flags, fields of their Pods, permissions. */
 import type { PodResource } from '../../../../api/index.ts'
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { bgpModeOf, type Component, containerOf, healthPortOf, podsOf, settingOf } from '../../../source/index.ts'
 import { wholeLine } from '../../causes/daemon-errors.ts'

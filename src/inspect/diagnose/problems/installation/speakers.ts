@@ -1,5 +1,5 @@
-import type { Reason } from '../../../../core/reason.ts'
-import { counted } from '../../../../core/words.ts'
+import type { Reason } from '../../../../core/reasons/reason.ts'
+import { counted } from '../../../../core/text/words.ts'
 import { membersOf } from '../../../explain/index.ts'
 import { type Cluster, podsOf } from '../../../source/index.ts'
 import { expectedOn, nodeOf, type Placement, placementOf, whyExcluded } from '../../causes/placement.ts'

@@ -1,5 +1,5 @@
 /** Problems that show in the packets of a real client, which the speakers have captured (`--wait-for-client`). */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { addressesOf, announcingNodes, layer2Nodes, probeOn, type ServiceSubject } from '../../facts.ts'
 import { type Details, pass, quoted, skipped, unknown } from '../../finding.ts'
 import { arrivalOf, capturedConnections, howServed } from '../../path/clients.ts'

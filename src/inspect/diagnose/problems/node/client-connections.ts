@@ -1,5 +1,5 @@
 /** Problems that only a real connection of `--client` shows, because NAT and firewalls decide by its first packet. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { clientPathOf } from '../../causes/outside.ts'
 import { isLetIn, type ServiceSubject, sourceRanges } from '../../facts.ts'
 import { type Candidate, pass, unknown } from '../../finding.ts'

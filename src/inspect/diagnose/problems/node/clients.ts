@@ -1,6 +1,6 @@
 /** Problems that only some clients have: they are not let in, or replies do not find their return path. */
 
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import type { ClientPath, NodeFacts } from '../../../../speaker-api/index.ts'
 import { looseRpFilter } from '../../causes/advice.ts'
 import { nodeWith } from '../../collect/probers.ts'

@@ -1,5 +1,5 @@
 /** Test packets have left a node, and did not arrive on the next one. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { isOnLink, isSporadic } from '../../path/locate.ts'
 import { type Description, endpointAt, flowOf, lossProblem, sendersOf, share } from '../../path/losses.ts'

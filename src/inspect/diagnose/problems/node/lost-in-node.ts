@@ -1,5 +1,5 @@
 /** Packets have arrived on a node, and did not leave it although its kernel has a route for them. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { probeOn, type ServiceSubject, sourceRanges } from '../../facts.ts'
 import { type Description, endpointsBehind, flowOf, lossProblem, RULES, share } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../../core/object.ts'
+import type { KubeObject } from '../../../../core/kubernetes/object.ts'
 import type { ProbeAnswer } from '../../../../speaker-api/index.ts'
 import { service, slice } from '../../../../testing/cluster-objects.ts'
 import {

@@ -1,5 +1,5 @@
 /** Problems of the nodes that announce the Service: they do not accept packets of clients, or do not forward them. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import type { NodeFacts } from '../../../../speaker-api/index.ts'
 import { gapsIn } from '../../collect/probers.ts'
 import { addressesOf, announcingNodes, noAnnouncer, notProbed, remedyOf, type ServiceSubject } from '../../facts.ts'

@@ -1,5 +1,5 @@
 /** Problems on the return path from an announcing node to clients, found by pings and by ARP or NDP. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import { announcingNodes, hasLocalPolicy, layer2Nodes, type ServiceSubject } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
 import { severityOn, spoofedReplies } from '../../path/clients.ts'

@@ -1,5 +1,5 @@
 /** Problems of kube-proxy and of other NAT rules: test packets do not get the address of an endpoint. */
-import { shortList } from '../../../../core/words.ts'
+import { shortList } from '../../../../core/text/words.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Description, flowOf, lossProblem, RULES } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'

@@ -1,5 +1,5 @@
 /** Labels and label selectors (meta/v1 LabelSelector). */
-import { fnv1aOfText } from './fnv.ts'
+import { fnv1aOfText } from '../collections/fnv.ts'
 
 export type Labels = Readonly<Record<string, string>>
 

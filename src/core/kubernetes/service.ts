@@ -1,5 +1,5 @@
 /** Services, endpoints and nodes as decisions need them. `src/api` parses them once. */
-import type { Address, Family } from './ip/index.ts'
+import type { Address, Family } from '../ip/index.ts'
 import type { Labels } from './labels.ts'
 
 export type IPFamilyPolicy = 'SingleStack' | 'PreferDualStack' | 'RequireDualStack'

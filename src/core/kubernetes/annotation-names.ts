@@ -1,8 +1,8 @@
 /** Finds annotations and labels that are meant for MetalLB, but that it does not read. */
-import type { Finding } from './config/index.ts'
-import { excerpt } from './excerpt.ts'
+import type { Finding } from '../config/index.ts'
+import { excerpt } from '../text/excerpt.ts'
+import { nearest } from '../text/nearest.ts'
 import type { Labels } from './labels.ts'
-import { nearest } from './nearest.ts'
 import { DRAIN_LABEL, LAST_IPS_ANNOTATION, REMOVE_ENDPOINTS_ANNOTATION } from './service.ts'
 
 type Hinted = Required<Pick<Finding, 'path' | 'message' | 'hint'>>

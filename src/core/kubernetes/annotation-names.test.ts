@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { USER_ANNOTATIONS } from '../api/index.ts'
+import { USER_ANNOTATIONS } from '../../api/index.ts'
 import {
   ANNOTATION_NAMES,
   isDeprecatedAnnotation,
