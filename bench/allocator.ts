@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os'
 import { Allocator, reconcileService, restoreAllocations } from '../src/core/allocator/index.ts'
 import { type Address, formatAddress } from '../src/core/ip/index.ts'
 import type { Service } from '../src/core/kubernetes/service.ts'
-import { poolOf } from '../src/testing/service-setup.ts'
+import { poolOf } from '../src/testing/controller/service-setup.ts'
 
 interface Row {
   readonly what: string

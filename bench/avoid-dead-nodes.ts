@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { LinuxAvoidance } from '../src/adapters/linux/avoid-dead-nodes/index.ts'
 import { planDetours } from '../src/control/node-agent/avoid-dead-nodes/detours.ts'
-import { serviceOfSize } from '../src/testing/service-of-size.ts'
+import { serviceOfSize } from '../src/testing/kubernetes/service-of-size.ts'
 import { enterFreshNetwork } from '../test/framework/lab/fresh-network.ts'
 
 const ROUNDS = 5

@@ -18,8 +18,8 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../src/testing/cluster-objects.ts'
-import { serveObjects } from '../src/testing/static-api.ts'
+} from '../src/testing/kubernetes/cluster-objects.ts'
+import { serveObjects } from '../src/testing/kubernetes/static-api.ts'
 
 const RUNS = 3
 const count = Number(process.argv[2] ?? 10_000)

@@ -15,7 +15,7 @@ import {
   service,
   slice,
   withMetadata,
-} from '../src/testing/cluster-objects.ts'
+} from '../src/testing/kubernetes/cluster-objects.ts'
 
 const NAMESPACE = 'metallb-system'
 const [nodes = 300, services = 10_000] = process.argv.slice(2).map(Number)

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { crds, type PodResource } from '../api/index.ts'
 import { startApiServer } from '../lab/apiserver/index.ts'
-import { NAMESPACE, startController } from '../testing/controller-process.ts'
+import { NAMESPACE, startController } from '../testing/controller/controller-process.ts'
 
 /** Accepts connections but does not answer until `forwardTo` is called, like a load balancer without API servers. */
 async function loadBalancer(t: TestContext) {

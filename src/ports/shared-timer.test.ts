@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Listeners } from '../core/collections/listeners.ts'
-import { FakeClock } from '../testing/fake-clock.ts'
+import { FakeClock } from '../testing/system/fake-clock.ts'
 import { atNextEvent, withinASecond } from './index.ts'
 
 test('callers share one timer, and one that asks again from its callback waits a full second', () => {

@@ -1,7 +1,7 @@
 /** Objects as people write them into files, without the API server's defaults. One seed gives the same objects. */
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
-import { variantService } from '../../src/testing/service-variants.ts'
+import { variantService } from '../../src/testing/kubernetes/service-variants.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 
 export const NODE_LABELS = { rack: 'a', zone: 'east' }
 export const NAMESPACES: readonly KubeObject[] = [

@@ -11,7 +11,7 @@ import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { type ApiServer, startApiServer } from '../../src/lab/apiserver/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { silent as log } from '../../src/ports/index.ts'
-import { NAMESPACE as namespace, startController } from '../../src/testing/controller-process.ts'
+import { NAMESPACE as namespace, startController } from '../../src/testing/controller/controller-process.ts'
 
 const COUNT = 40
 const NAMES = Array.from({ length: COUNT }, (_, index) => `web-${index}`)

@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { encodeMessage, offeredOpen, type Route } from '../../src/protocols/bgp/index.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
-import { hex } from '../../src/testing/hex.ts'
+import { hex } from '../../src/testing/network/hex.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { whyNoLinux } from '../framework/skip.ts'
 import { KEEPALIVE, OPEN, OURS, ScriptedRouter, Setup, type Stage, THEIRS } from './bgp-script.ts'
 

@@ -9,7 +9,7 @@ import {
   type Settings,
   type StopReason,
 } from '../../src/protocols/bgp/index.ts'
-import { hex } from '../../src/testing/hex.ts'
+import { hex } from '../../src/testing/network/hex.ts'
 import { whyNoLinux } from '../framework/skip.ts'
 import { KEEPALIVE, OPEN, OURS, Setup, type Stage, THEIRS } from './bgp-script.ts'
 

@@ -14,9 +14,9 @@ import {
   Session,
   type Settings,
 } from '../../src/protocols/bgp/index.ts'
-import { ourSettings, theirSettings } from '../../src/testing/bgp-settings.ts'
-import { FakeClock } from '../../src/testing/fake-clock.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { ourSettings, theirSettings } from '../../src/testing/bgp/bgp-settings.ts'
+import { FakeClock } from '../../src/testing/system/fake-clock.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 
 const LOOPBACK = parseAddress('127.0.0.1')!
 const GIVE_UP_MS = 30_000

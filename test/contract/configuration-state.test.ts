@@ -9,8 +9,8 @@ import {
   customResourceDefinitions,
 } from '../../src/api/index.ts'
 import { type LoadResult, StateReporter } from '../../src/control/shared/config/state.ts'
-import { FakeKube } from '../../src/testing/fake-kube.ts'
-import { FakeLog } from '../../src/testing/fake-log.ts'
+import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
+import { FakeLog } from '../../src/testing/system/fake-log.ts'
 import { clientAndServer } from '../framework/kube-api-contract.ts'
 
 const namespace = 'default'

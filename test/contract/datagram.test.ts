@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openUdp } from '../../src/adapters/system/udp.ts'
 import { waitFor } from '../../src/lab/wait.ts'
-import { FakeClock } from '../../src/testing/fake-clock.ts'
-import { FakeNetwork } from '../../src/testing/fake-network.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeNetwork } from '../../src/testing/network/fake-network.ts'
+import { FakeClock } from '../../src/testing/system/fake-clock.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { datagramContract } from './datagram.ts'
 
 datagramContract('fake network', async () => {

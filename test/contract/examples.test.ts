@@ -8,7 +8,7 @@ import { parse } from 'yaml'
 import { planCommand } from '../../src/apps/cli/plan.ts'
 import { type FileObject, parseObjects } from '../../src/inspect/files/index.ts'
 import { type CheckOptions, check } from '../../src/inspect/validate/index.ts'
-import { captureOutput } from '../../src/testing/captured-output.ts'
+import { captureOutput } from '../../src/testing/system/captured-output.ts'
 
 /** What each example announces, as its page says: Service, address or route, and interfaces or peers. */
 const ANNOUNCED: Readonly<Record<string, readonly string[]>> = {

@@ -7,8 +7,8 @@ import { connect as connectTls } from 'node:tls'
 import { MetricsServer, ProbeServer, parseTlsFlags, selfSigned, WebhookServer } from '../../src/adapters/http/index.ts'
 import { servePage } from '../../src/apps/console/server.ts'
 import { startApiServer } from '../../src/lab/apiserver/index.ts'
-import { FakeClock } from '../../src/testing/fake-clock.ts'
-import { FakeLog } from '../../src/testing/fake-log.ts'
+import { FakeClock } from '../../src/testing/system/fake-clock.ts'
+import { FakeLog } from '../../src/testing/system/fake-log.ts'
 
 interface Served {
   readonly port: number

@@ -1,4 +1,4 @@
-import { FakeKube } from '../../src/testing/fake-kube.ts'
+import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
 import { clientAndServer, kubeContract } from '../framework/kube-api-contract.ts'
 
 kubeContract('fake', async () => {

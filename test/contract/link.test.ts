@@ -7,7 +7,7 @@ import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/socke
 import { macBytes } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/wait.ts'
 import { ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
-import { FakeLink } from '../../src/testing/fake-link.ts'
+import { FakeLink } from '../../src/testing/network/fake-link.ts'
 import { backlogDrops } from '../framework/lab/backlog.ts'
 import { enterFreshNetwork } from '../framework/lab/fresh-network.ts'
 import { whyNoRoot } from '../framework/skip.ts'

@@ -17,7 +17,7 @@ import {
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FAST_LAN } from '../../src/protocols/memberlist/index.ts'
-import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
+import { FakeMetrics } from '../../src/testing/system/fake-metrics.ts'
 
 const HEARTBEAT_PORT = 7947
 const SECRET = 'a secret of the tests'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
-import { object, pool, withMetadata } from '../../src/testing/cluster-objects.ts'
+import { object, pool, withMetadata } from '../../src/testing/kubernetes/cluster-objects.ts'
 import {
   accessibilityFaults,
   go,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { events, ipAddressPools, services } from '../../src/api/index.ts'
 import { type Lab, ownerOf, run, startLab, waitFor } from '../../src/lab/index.ts'
-import { type Advertised, UNIQUE_LOCAL } from '../../src/testing/link-prefix.ts'
+import { type Advertised, UNIQUE_LOCAL } from '../../src/testing/controller/link-prefix.ts'
 import { eventually } from '../framework/eventually.ts'
 import { podsReady, whyNoLab } from '../framework/lab/harness.ts'
 import { RADVD } from '../framework/programs.ts'

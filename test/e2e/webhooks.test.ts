@@ -23,7 +23,7 @@ import {
 import { namespaces } from '../../src/api/kubernetes/index.ts'
 import { type ApiServer, startApiServer } from '../../src/lab/apiserver/index.ts'
 import { nodeCommand, waitFor } from '../../src/lab/index.ts'
-import { freePort } from '../../src/testing/free-port.ts'
+import { freePort } from '../../src/testing/network/free-port.ts'
 
 const NAMESPACE = 'metallb-system'
 const HOST = `metallb-webhook-service.${NAMESPACE}.svc`

@@ -7,7 +7,7 @@ import { thisMachine } from '../../src/apps/cli/diagnose/command.ts'
 import { openInstallation } from '../../src/apps/cli/installation.ts'
 import { connectAsClient, gatherAbout } from '../../src/inspect/diagnose/index.ts'
 import { answeredAmong } from '../../src/inspect/source/index.ts'
-import { changesFrom, GOLDEN, type Recording, recordingOf } from '../../src/testing/recordings.ts'
+import { changesFrom, GOLDEN, type Recording, recordingOf } from '../../src/testing/inspect/recordings.ts'
 import type { Scene } from './scene.ts'
 
 /** These differ from run to run, or are long, and no diagnosis reads them. */

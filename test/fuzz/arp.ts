@@ -4,7 +4,7 @@ import { ArpProtocol, decodeArp, encodeArp } from '../../src/protocols/arp/index
 import { DecodeError } from '../../src/protocols/bytes/index.ts'
 import { decodeFrame } from '../../src/protocols/ethernet/index.ts'
 import { arpTakeoverMessages } from '../../src/protocols/quiet-takeover/index.ts'
-import { hex } from '../../src/testing/hex.ts'
+import { hex } from '../../src/testing/network/hex.ts'
 import { isTakeoverMessage, OUR_MAC, startResponder } from './responder.ts'
 import { countRefusals, oneOf, type Target } from './target.ts'
 

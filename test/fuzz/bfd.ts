@@ -11,7 +11,7 @@ import {
   SessionTable,
   settingsOf,
 } from '../../src/protocols/bfd/index.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, countRefusals, oneOf, type Target } from './target.ts'
 
 const PEERS = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'].map(text => parseAddress(text)!)

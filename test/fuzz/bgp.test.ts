@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { fuzzMessages, mutate, SEEDS, WIRES } from './bgp.ts'
 import { fuzzSession } from './bgp-session.ts'
 

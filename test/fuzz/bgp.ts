@@ -10,8 +10,8 @@ import {
   PLAIN_WIRE,
   type Wire,
 } from '../../src/protocols/bgp/index.ts'
-import type { FakeRandom } from '../../src/testing/fake-random.ts'
-import { hex } from '../../src/testing/hex.ts'
+import { hex } from '../../src/testing/network/hex.ts'
+import type { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, oneOf, type Target } from './target.ts'
 
 export const WIRES: readonly Wire[] = [

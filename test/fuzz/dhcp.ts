@@ -4,7 +4,7 @@ import { dhcpLeaseStatus, parseDhcpLease } from '../../src/api/index.ts'
 import { type Address, type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { DecodeError } from '../../src/protocols/bytes/index.ts'
 import { decodeDhcpFrame, type Event, encodeDhcpFrame, IDLE, type State, step } from '../../src/protocols/dhcp/index.ts'
-import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import type { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, countRefusals, oneOf, type Target } from './target.ts'
 
 const CLIENT = { clientId: 'id', hostName: 'web', mac: '02:01:02:03:04:05' as Mac }

@@ -9,7 +9,7 @@ import {
   HeartbeatError,
   PeerTable,
 } from '../../src/protocols/heartbeat/index.ts'
-import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import type { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, countRefusals, type Target } from './target.ts'
 
 const SELF = { node: 'self', boot: 1n }

@@ -8,8 +8,8 @@ import { systemClock } from '../../src/adapters/system/clock.ts'
 import { services } from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
 import { type Random, silent } from '../../src/ports/index.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
-import { answer, ScriptedApi, status } from '../../src/testing/scripted-api.ts'
+import { answer, ScriptedApi, status } from '../../src/testing/kubernetes/scripted-api.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 
 const STEPS = 60
 const GARBAGE = [

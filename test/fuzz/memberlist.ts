@@ -12,9 +12,9 @@ import {
 } from '../../src/protocols/memberlist/envelope/index.ts'
 import { type Keyring, LAN, Memberlist, PacketError } from '../../src/protocols/memberlist/index.ts'
 import { decodeMessage, encodeMessage, type Message, STATES } from '../../src/protocols/memberlist/message/index.ts'
-import { FakeClock } from '../../src/testing/fake-clock.ts'
-import { FakeNetwork } from '../../src/testing/fake-network.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeNetwork } from '../../src/testing/network/fake-network.ts'
+import { FakeClock } from '../../src/testing/system/fake-clock.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, countRefusals, oneOf, type Target } from './target.ts'
 
 const [NODE, PEER, PORT] = ['10.0.0.1', '10.0.0.9', 7946]

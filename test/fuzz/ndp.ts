@@ -18,7 +18,7 @@ import {
   solicitedNode,
 } from '../../src/protocols/ndp/index.ts'
 import { ndpTakeoverMessages } from '../../src/protocols/quiet-takeover/index.ts'
-import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import type { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { isTakeoverMessage, OUR_LINK_LOCAL, OUR_MAC, startResponder } from './responder.ts'
 import { below, countRefusals, oneOf, type Target } from './target.ts'
 

@@ -4,8 +4,8 @@ import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import type { NeighborProtocol } from '../../src/protocols/ethernet/index.ts'
 import type { TakeoverMessages } from '../../src/protocols/quiet-takeover/index.ts'
 import { COUNTERS, NeighborResponder } from '../../src/protocols/responder/index.ts'
-import { FakeLink } from '../../src/testing/fake-link.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeLink } from '../../src/testing/network/fake-link.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 
 export const OUR_MAC = '02:42:ac:11:00:02' as Mac
 export const OUR_LINK_LOCAL = parseAddress('fe80::a')!

@@ -1,5 +1,5 @@
 /** What the fuzz tests of the protocols share with `npm run fuzz`. */
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 
 /** All code that reads the packets of one protocol. `Counts` says what it did with them. */
 export interface Target<Counts = unknown> {

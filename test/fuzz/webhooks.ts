@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { ENDPOINTS, webhookHandlers } from '../../src/control/controller/webhooks/index.ts'
 import { silent } from '../../src/ports/index.ts'
-import { FakeKube } from '../../src/testing/fake-kube.ts'
+import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
 
 export const handlers = webhookHandlers({
   kube: new FakeKube(),

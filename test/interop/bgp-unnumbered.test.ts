@@ -13,7 +13,7 @@ import { responderWorkerUrl } from '../../src/apps/speaker/responder-worker-url.
 import { LinkRouters } from '../../src/control/speaker/bgp/index.ts'
 import { must, run, waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
-import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
+import { FakeMetrics } from '../../src/testing/system/fake-metrics.ts'
 import { Frr } from '../framework/routers/frr.ts'
 import { besideRouter } from './bgp-scene.ts'
 import { aPeer, BgpSpeaker } from './speaker.ts'

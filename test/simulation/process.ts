@@ -1,5 +1,5 @@
 import type { Clock, Random, Timer } from '../../src/ports/index.ts'
-import type { Scheduler } from '../../src/testing/scheduler.ts'
+import type { Scheduler } from '../../src/testing/system/scheduler.ts'
 
 const WALL_START = Date.UTC(2026, 0, 1)
 /** Timers fire up to this much late, as in an event loop. */

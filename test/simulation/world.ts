@@ -1,8 +1,8 @@
 /** What all parts of a simulation share: time, chance, the network, the API objects, the faults and the history. */
 
 import { LastingErrors, type LogFields, type Logger } from '../../src/ports/index.ts'
-import { FakeKube } from '../../src/testing/fake-kube.ts'
-import { Scheduler } from '../../src/testing/scheduler.ts'
+import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
+import { Scheduler } from '../../src/testing/system/scheduler.ts'
 import { ActiveFaults } from '../framework/faults/kinds.ts'
 import { Dice } from '../framework/faults/scenario.ts'
 import type { Event, Observation } from '../framework/guarantees/history.ts'

@@ -1,5 +1,5 @@
 /** The format of the fuzzer's inputs. */
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../src/testing/system/fake-random.ts'
 import { below, type Target } from '../../test/fuzz/target.ts'
 
 /**

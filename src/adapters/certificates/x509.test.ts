@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
 import { test } from 'node:test'
 import type { KeyPair } from '../../ports/index.ts'
-import { foreignAuthority } from '../../testing/authority.ts'
+import { foreignAuthority } from '../../testing/controller/authority.ts'
 import { x509Certificates as certificates } from './index.ts'
 import { x509 } from './x509-library.ts'
 

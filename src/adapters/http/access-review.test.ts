@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { reviewAccess } from './access-review.ts'
 
 type Review = { spec: Record<string, unknown> } & KubeObject

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { type HealthChecks, ProbeServer } from './probes.ts'
 
 async function open(t: TestContext, readyz: HealthChecks = {}) {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { KubeError } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { ApiServerWait } from './api-server-wait.ts'
 
 test('a missing answer of the API server is logged after 2 s, and when it answers', async () => {

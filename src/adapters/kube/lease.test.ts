@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { leases } from '../../api/index.ts'
 import { KubeError } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { LeaderElection, type LeaderElectionOptions } from './lease.ts'
 
 const lease = { namespace: 'metallb-system', name: 'metallb-controller' }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { testExamples } from '../../testing/acceptance.ts'
+import { testExamples } from '../../testing/controller/acceptance.ts'
 
 const profile = (name: string, spec: string) => `{kind: BFDProfile, metadata: {name: ${name}}, spec: {${spec}}}\n---\n`
 const peer = (name: string, address: string, more = '') =>

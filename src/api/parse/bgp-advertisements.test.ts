@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Config, formatCommunity } from '../../core/config/index.ts'
-import { testExamples } from '../../testing/acceptance.ts'
+import { testExamples } from '../../testing/controller/acceptance.ts'
 import { parseConfig } from './index.ts'
 
 const pool = (name: string, addresses: string, labels = '') =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { snapshotOfYaml } from '../../testing/acceptance.ts'
+import { snapshotOfYaml } from '../../testing/controller/acceptance.ts'
 import { parseConfig } from './index.ts'
 
 const NODES = `{kind: Node, metadata: {name: n1, labels: {rack: a}}}

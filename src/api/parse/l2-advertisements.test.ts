@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { testExamples } from '../../testing/acceptance.ts'
+import { testExamples } from '../../testing/controller/acceptance.ts'
 
 const NODES = `{kind: Node, metadata: {name: n2, labels: {rack: r2}}}
 ---

@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatTimestamp, parseTimestamp } from '../../core/kubernetes/timestamp.ts'
-import { FIRST, followingPoolResource, heard, networkIn, reportOf, SECOND, THIRD } from '../../testing/link-prefix.ts'
+import {
+  FIRST,
+  followingPoolResource,
+  heard,
+  networkIn,
+  reportOf,
+  SECOND,
+  THIRD,
+} from '../../testing/controller/link-prefix.ts'
 import { formatLinkReports, type IPAddressPoolResource, linkReportOf, lintConfig, parseConfig } from '../index.ts'
 
 function problemsOf(...pools: IPAddressPoolResource[]): string[] {

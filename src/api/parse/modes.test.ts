@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type Example, testExamples } from '../../testing/acceptance.ts'
+import { type Example, testExamples } from '../../testing/controller/acceptance.ts'
 import { parseConfig } from './index.ts'
 
 const BASE = 'myASN: 64600, peerASN: 64700, peerAddress: 192.0.2.1'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatAddress } from '../../core/ip/index.ts'
-import { type Example, snapshotOfYaml, testExamples } from '../../testing/acceptance.ts'
+import { type Example, snapshotOfYaml, testExamples } from '../../testing/controller/acceptance.ts'
 import { parseConfig } from './index.ts'
 
 const BASE = 'myASN: 64600, peerASN: 64700, peerAddress: 192.0.2.1, sourceAddress: 10.0.0.1'

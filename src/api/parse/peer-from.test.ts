@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../core/ip/index.ts'
-import { snapshotOfYaml } from '../../testing/acceptance.ts'
+import { snapshotOfYaml } from '../../testing/controller/acceptance.ts'
 import { peerAddressesOf } from '../bgp-peer.ts'
 import { type ParseOptions, parseConfig } from './index.ts'
 

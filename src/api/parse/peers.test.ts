@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Config, Peer, Problem } from '../../core/config/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
-import { type Example, snapshotOfYaml, testExamples } from '../../testing/acceptance.ts'
+import { type Example, snapshotOfYaml, testExamples } from '../../testing/controller/acceptance.ts'
 import { parseConfig } from './index.ts'
 
 const BASE = 'myASN: 64600, peerASN: 64700, peerAddress: 192.0.2.1'

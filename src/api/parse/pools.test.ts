@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Config } from '../../core/config/index.ts'
 import { formatPrefix, rangePrefixes } from '../../core/ip/index.ts'
-import { type Example, testExamples } from '../../testing/acceptance.ts'
+import { type Example, testExamples } from '../../testing/controller/acceptance.ts'
 
 const blocks = (config: Config, pool = 0) => config.pools[pool]!.ranges.flatMap(rangePrefixes).map(formatPrefix)
 

@@ -1,6 +1,6 @@
 // Keys of TCP-AO.
 import assert from 'node:assert/strict'
-import { type Example, testExamples } from '../../testing/acceptance.ts'
+import { type Example, testExamples } from '../../testing/controller/acceptance.ts'
 
 const peer = (more = '') =>
   `{kind: BGPPeer, metadata: {name: tor1, annotations: {metallb.io/tcp-ao-secret: keys}},

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { captureOutput } from '../../testing/captured-output.ts'
+import { captureOutput } from '../../testing/system/captured-output.ts'
 import { planCommand } from './plan.ts'
 import { validateCommand } from './validate/command.ts'
 

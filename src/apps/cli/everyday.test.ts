@@ -7,7 +7,6 @@ import { type TestContext, test } from 'node:test'
 import { parse } from 'yaml'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { locate } from '../../inspect/source/index.ts'
-import { captureOutput } from '../../testing/captured-output.ts'
 import {
   advertisement,
   announcement,
@@ -17,8 +16,9 @@ import {
   service,
   slice,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { serveObjects } from '../../testing/static-api.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { serveObjects } from '../../testing/kubernetes/static-api.ts'
+import { captureOutput } from '../../testing/system/captured-output.ts'
 import { bundleCommand } from './bundle/command.ts'
 import { EXIT } from './command.ts'
 import { diagnoseCommand } from './diagnose/command.ts'

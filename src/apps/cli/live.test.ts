@@ -14,8 +14,8 @@ import type { Model, ServicePath } from '../../inspect/console/index.ts'
 import type { Diagnosis } from '../../inspect/diagnose/index.ts'
 import { locate } from '../../inspect/source/index.ts'
 import { programFile } from '../../lab/programs.ts'
-import { advertisement, node, object, pool, service, slice } from '../../testing/cluster-objects.ts'
-import { serveObjects } from '../../testing/static-api.ts'
+import { advertisement, node, object, pool, service, slice } from '../../testing/kubernetes/cluster-objects.ts'
+import { serveObjects } from '../../testing/kubernetes/static-api.ts'
 import type { ServiceJson } from './plan.ts'
 
 const MAIN = programFile('metallbctl')

@@ -7,7 +7,7 @@ import { decide, formatEdit, readRequest, type Settings, warningsOf } from '../.
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { lossFinder } from '../../inspect/plan/losses.ts'
 import { locate } from '../../inspect/source/index.ts'
-import { node, object, peer, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
+import { node, object, peer, pool, service, slice, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 
 const namespace = 'metallb-system'
 const ours = (kind: string, name: string, spec = {}) => object('metallb.io/v1beta1', kind, { name }, { spec })

@@ -8,8 +8,8 @@ import { selfSigned } from '../../adapters/http/index.ts'
 import { configurationStates, crds, secrets, services } from '../../api/index.ts'
 import { startApiServer } from '../../lab/apiserver/index.ts'
 import { waitFor } from '../../lab/index.ts'
-import { NAMESPACE, startController } from '../../testing/controller-process.ts'
-import { freePort } from '../../testing/free-port.ts'
+import { NAMESPACE, startController } from '../../testing/controller/controller-process.ts'
+import { freePort } from '../../testing/network/free-port.ts'
 
 /** An API server with a pool and the pods of two controllers. */
 async function cluster(t: TestContext) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { frrSeries, liveness } from './answers.ts'
 
 const REQUEST = new URL('https://127.0.0.1/livez')

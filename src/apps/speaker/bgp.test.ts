@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as settle } from 'node:timers/promises'
-import { aBgpPeer } from '../../testing/bgp-peer.ts'
+import { aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
 import { followPeers } from './bgp.ts'
 
 /** Returns a function that applies peers, and resolves to the calls that this has caused. */

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { FAST_LAN, LAN, type MemberlistConfig, WAN } from '../../protocols/memberlist/index.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { Fatal } from '../daemon.ts'
 import { readMemberlistConfig } from './memberlist-config.ts'
 

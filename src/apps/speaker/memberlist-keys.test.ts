@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { waitFor } from '../../lab/index.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
+import { FakeLog } from '../../testing/system/fake-log.ts'
 import { Fatal } from '../daemon.ts'
 import { KeyReload, readSecrets } from './memberlist-keys.ts'
 

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import type { SpeakerVerdict } from '../../speaker-api/index.ts'
 import { readServiceView, readSessions } from '../../speaker-api/read.ts'
-import { aBgpPeer } from '../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../testing/bgp-setup.ts'
-import { aDataPlane } from '../../testing/data-planes.ts'
+import { aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../testing/bgp/bgp-setup.ts'
+import { aDataPlane } from '../../testing/speaker/data-planes.ts'
 import { type StateSources, stateRoute } from './state.ts'
 
 const VIEW = { options: { ignoreExcludeLb: false, lbClass: '' }, held: ['node-b'], interfaces: {} }

@@ -2,7 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseService } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { advertisement, node, object, peer, pool, service, withMetadata } from '../../testing/cluster-objects.ts'
+import {
+  advertisement,
+  node,
+  object,
+  peer,
+  pool,
+  service,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { ENTRY_LABEL } from './change.ts'
 import { plan } from './plan.ts'
 

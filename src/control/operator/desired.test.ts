@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import jsonPatch from 'fast-json-patch'
 import type { DaemonSetResource, MetalLBSpec } from '../../api/index.ts'
-import { object } from '../../testing/cluster-objects.ts'
-import { FLAVOURS, SETTINGS } from '../../testing/operator-setup.ts'
+import { FLAVOURS, SETTINGS } from '../../testing/controller/operator-setup.ts'
+import { object } from '../../testing/kubernetes/cluster-objects.ts'
 import { appliedType, desiredObjects, type OperatorSettings } from './index.ts'
 
 /** The Pod templates by the name of their workload. */

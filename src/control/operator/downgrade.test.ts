@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpAdvertisements, type DaemonSetResource, daemonSets } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { installed, NAMESPACE as namespace } from '../../testing/operator-setup.ts'
+import { installed, NAMESPACE as namespace } from '../../testing/controller/operator-setup.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { downgradeOf } from './downgrade.ts'
 
 function daemonSet(name: string, container: string, image: string): DaemonSetResource {

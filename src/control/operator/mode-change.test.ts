@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { daemonSets } from '../../api/index.ts'
-import { installed, NAMESPACE as namespace, type OperatorSetup } from '../../testing/operator-setup.ts'
+import { installed, NAMESPACE as namespace, type OperatorSetup } from '../../testing/controller/operator-setup.ts'
 
 const AWAY_FROM_OLD_SPEAKERS = {
   topologyKey: 'kubernetes.io/hostname',

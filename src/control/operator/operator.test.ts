@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { configMaps, daemonSets, deployments, metalLBs, validatingWebhookConfigurations } from '../../api/index.ts'
 import { KubeError } from '../../ports/index.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/operator-setup.ts'
+import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/controller/operator-setup.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 
 const RESOURCE = { namespace, name: 'metallb' }
 const AVAILABLE = ['Available RolledOut', 'Upgradeable RolledOut']

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { daemonSets, type PodSettings } from '../../api/index.ts'
 import { KubeError } from '../../ports/index.ts'
-import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/operator-setup.ts'
+import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/controller/operator-setup.ts'
 import { POD_POLICIES } from './priority.ts'
 
 const CLASS = 'metallb-system-speaker'

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { daemonSets, deployments, secrets } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { NAMESPACE as namespace, OperatorSetup } from '../../testing/operator-setup.ts'
+import { NAMESPACE as namespace, OperatorSetup } from '../../testing/controller/operator-setup.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { takeOverFields } from './upstream.ts'
 
 const SELECTOR = { matchLabels: { 'control-plane': 'frr-k8s' } }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { Alarm } from './alarm.ts'
 
 test('an alarm fires once, at the last time that was set', () => {

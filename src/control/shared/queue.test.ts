@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { systemClock } from '../../adapters/system/clock.ts'
 import { systemRandom } from '../../adapters/system/random.ts'
 import { silent } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { WorkQueue, type WorkQueueOptions } from './queue.ts'
 
 function queueOf(handle: WorkQueueOptions['handle'], workers = 1) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aPool, aService } from '../../testing/cluster-state.ts'
+import { aPool, aService } from '../../testing/speaker/cluster-state.ts'
 import type { Pool } from '../config/index.ts'
 import { formatAddress } from '../ip/index.ts'
 import { LAST_IPS_ANNOTATION, type Service } from '../kubernetes/service.ts'

@@ -1,8 +1,15 @@
 /** The allocator holds addresses for a Service, and its status shows others. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocate, allocatorOf, annotated, dualStack, type ServiceChange, service } from '../../testing/allocator.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import {
+  allocate,
+  allocatorOf,
+  annotated,
+  dualStack,
+  type ServiceChange,
+  service,
+} from '../../testing/controller/allocator.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import { formatAddress } from '../ip/index.ts'
 import { reconcileService } from './index.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { address, allocate, allocatorOf, range, service } from '../../testing/allocator.ts'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+import { address, allocate, allocatorOf, range, service } from '../../testing/controller/allocator.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { restoreAllocations } from './index.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { poolOf } from '../../testing/service-setup.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import { Allocator } from './index.ts'
 
 const MAX = 9223372036854775807n

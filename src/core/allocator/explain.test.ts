@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import { formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { formatReason } from '../reasons/reason.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocate, allocatorOf, annotated, dualStack, range, service } from '../../testing/allocator.ts'
-import { aPool } from '../../testing/cluster-state.ts'
-import { FIRST, followingPool, SECOND, THIRD } from '../../testing/link-prefix.ts'
+import { allocate, allocatorOf, annotated, dualStack, range, service } from '../../testing/controller/allocator.ts'
+import { FIRST, followingPool, SECOND, THIRD } from '../../testing/controller/link-prefix.ts'
+import { aPool } from '../../testing/speaker/cluster-state.ts'
 import { explainAllocation, reconcileService } from './index.ts'
 
 const V6 = { clusterIPs: ['fd96::10'] }

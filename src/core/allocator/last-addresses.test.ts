@@ -9,8 +9,8 @@ import {
   range,
   type ServiceChange,
   service,
-} from '../../testing/allocator.ts'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+} from '../../testing/controller/allocator.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { LAST_IPS_ANNOTATION, type Service } from '../kubernetes/service.ts'
 import { allocationOrder, explainAllocation, reconcileService } from './index.ts'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { poolOf } from '../../testing/service-setup.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool, Reservation } from '../config/index.ts'
 import { formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'

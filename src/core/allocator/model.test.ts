@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { type Address, type Family, formatAddress, parseAddress } from '../ip/index.ts'
 import { anySelectorMatches } from '../kubernetes/labels.ts'

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { address, allocatorOf, annotated, range, type ServiceChange, service } from '../../testing/allocator.ts'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+import {
+  address,
+  allocatorOf,
+  annotated,
+  range,
+  type ServiceChange,
+  service,
+} from '../../testing/controller/allocator.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { formatReason } from '../reasons/reason.ts'
 import { AllocationRefusal } from './index.ts'

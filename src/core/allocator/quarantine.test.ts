@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aService } from '../../testing/cluster-state.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
+import { aService } from '../../testing/speaker/cluster-state.ts'
 import { parseAddress } from '../ip/index.ts'
 import { AllocationRefusal, Allocator } from './index.ts'
 

@@ -1,8 +1,15 @@
 /** What users see of a reconciliation: addresses, condition, events and log lines. People search for these texts. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocatorOf, annotated, dualStack, range, type ServiceChange, service } from '../../testing/allocator.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import {
+  allocatorOf,
+  annotated,
+  dualStack,
+  range,
+  type ServiceChange,
+  service,
+} from '../../testing/controller/allocator.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'

@@ -8,8 +8,8 @@ import {
   range,
   type ServiceChange,
   service,
-} from '../../testing/allocator.ts'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+} from '../../testing/controller/allocator.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { explainAllocation, restoreAllocations } from './index.ts'
 

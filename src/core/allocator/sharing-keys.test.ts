@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocate, allocatorOf, annotated, type ServiceChange, service } from '../../testing/allocator.ts'
-import { pin, poolOf } from '../../testing/service-setup.ts'
+import { allocate, allocatorOf, annotated, type ServiceChange, service } from '../../testing/controller/allocator.ts'
+import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import { reconcileService } from './index.ts'
 
 const [a, b] = [poolOf('a', ['10.0.0.0/30']), poolOf('b', ['10.1.0.0/30'])]

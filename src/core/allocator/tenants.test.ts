@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocatorOf, annotated, type ServiceChange, service } from '../../testing/allocator.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import { allocatorOf, annotated, type ServiceChange, service } from '../../testing/controller/allocator.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import { formatReason } from '../reasons/reason.ts'
 import { type Allocator, reconcileService } from './index.ts'
 

@@ -1,8 +1,8 @@
 /** When Services can share an address no longer, the one that came first keeps it, whatever their age. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocate, allocatorOf, annotated, type ServiceChange, service } from '../../testing/allocator.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import { allocate, allocatorOf, annotated, type ServiceChange, service } from '../../testing/controller/allocator.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import { formatAddress } from '../ip/index.ts'
 import { byArrival, reconcileService } from './index.ts'
 

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
-import { aClusterState, aNode, anEndpoint, aPool, aService, type Scenario } from '../../testing/cluster-state.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
+import {
+  aClusterState,
+  aNode,
+  anEndpoint,
+  aPool,
+  aService,
+  type Scenario,
+} from '../../testing/speaker/cluster-state.ts'
 import { type BgpAdvertisement, type Community, formatCommunity, type Peer, parseCommunity } from '../config/index.ts'
 import { formatPrefix } from '../ip/index.ts'
 import { type Admitted, admit, type BgpDecision, decideBgp, routeKey } from './index.ts'

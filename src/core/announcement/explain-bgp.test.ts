@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
-import { aClusterState, aNode, aService, type Scenario } from '../../testing/cluster-state.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
+import { aClusterState, aNode, aService, type Scenario } from '../../testing/speaker/cluster-state.ts'
 import type { BgpAdvertisement, Peer } from '../config/index.ts'
 import { explainBgp } from './index.ts'
 

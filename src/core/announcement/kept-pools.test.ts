@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
-import { anAdvertisement, aPool, aService } from '../../testing/cluster-state.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
+import { anAdvertisement, aPool, aService } from '../../testing/speaker/cluster-state.ts'
 import type { Config, Pool } from '../config/index.ts'
 import { keepPools, strandedBy } from './index.ts'
 

@@ -8,7 +8,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { type ClusterState, explainLayer2 } from './index.ts'
 

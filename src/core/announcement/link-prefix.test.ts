@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aClusterState, anEndpoint, aService, NODES } from '../../testing/cluster-state.ts'
-import { FIRST, followingPool, SECOND } from '../../testing/link-prefix.ts'
+import { FIRST, followingPool, SECOND } from '../../testing/controller/link-prefix.ts'
+import { aClusterState, anEndpoint, aService, NODES } from '../../testing/speaker/cluster-state.ts'
 import { formatAddress } from '../ip/index.ts'
 import { admit, type ClusterState, explainLayer2, type NodeReport } from './index.ts'
 

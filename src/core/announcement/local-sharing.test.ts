@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
-import { aClusterState, anEndpoint, aPool, aService, NODES } from '../../testing/cluster-state.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
+import { aClusterState, anEndpoint, aPool, aService, NODES } from '../../testing/speaker/cluster-state.ts'
 import { type ClusterState, explainBgp, explainLayer2, type NodeReport } from './index.ts'
 
 interface Example {

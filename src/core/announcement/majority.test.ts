@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aClusterState, NODES } from '../../testing/cluster-state.ts'
+import { aClusterState, NODES } from '../../testing/speaker/cluster-state.ts'
 import { type Admitted, admit, explainLayer2, Layer2Planner } from './index.ts'
 
 test('a node without a majority does not announce addresses that it owns, and no other node replaces it', () => {

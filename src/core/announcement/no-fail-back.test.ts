@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aClusterState, aNode, anAdvertisement, aService, NODES } from '../../testing/cluster-state.ts'
+import { aClusterState, aNode, anAdvertisement, aService, NODES } from '../../testing/speaker/cluster-state.ts'
 import { Winners } from '../election/index.ts'
 import {
   DRAIN_LABEL,

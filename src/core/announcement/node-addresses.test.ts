@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
 import {
   aClusterState,
   aNode,
@@ -9,7 +9,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import { formatAddress, formatPrefix, parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import {

@@ -7,7 +7,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport } from './index.ts'
 
 const HEALTHY: NodeReport = {

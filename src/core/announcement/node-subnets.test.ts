@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { FIRST, followingPool } from '../../testing/controller/link-prefix.ts'
 import {
   aClusterState,
   aNode,
@@ -8,8 +9,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
-import { FIRST, followingPool } from '../../testing/link-prefix.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL } from '../kubernetes/service.ts'
 import { type Admitted, admit, Layer2Planner, type NodeReport, NodeSubnets, PreviousOwnerPlanner } from './index.ts'

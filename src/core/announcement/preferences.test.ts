@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aClusterState, aNode, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
+import {
+  aClusterState,
+  aNode,
+  anEndpoint,
+  aService,
+  NODES,
+  type Scenario,
+} from '../../testing/speaker/cluster-state.ts'
 import { formatCommunity } from '../config/index.ts'
 import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'

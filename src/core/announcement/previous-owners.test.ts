@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aClusterState, aNode, anAdvertisement, NODES, type Scenario } from '../../testing/cluster-state.ts'
+import { aClusterState, aNode, anAdvertisement, NODES, type Scenario } from '../../testing/speaker/cluster-state.ts'
 import { formatReason } from '../reasons/reason.ts'
 import {
   type Admitted,

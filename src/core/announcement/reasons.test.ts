@@ -1,7 +1,7 @@
 /** Each reason names the object and the field to change. `metallbctl explain`, events and logs print these lines. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
 import {
   aClusterState,
   aNode,
@@ -10,7 +10,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import type { BgpAdvertisement } from '../config/index.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import { formatReason, type Reason } from '../reasons/reason.ts'

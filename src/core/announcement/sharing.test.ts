@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { aClusterState, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
+import { aClusterState, anEndpoint, aService, NODES, type Scenario } from '../../testing/speaker/cluster-state.ts'
 import { formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { explainLayer2 } from './index.ts'

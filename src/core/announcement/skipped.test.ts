@@ -8,7 +8,7 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../testing/cluster-state.ts'
+} from '../../testing/speaker/cluster-state.ts'
 import type { BgpAdvertisement } from '../config/index.ts'
 import { EXCLUDE_LABEL } from '../kubernetes/service.ts'
 import { type Admitted, admit, decideBgp, Layer2Planner } from './index.ts'

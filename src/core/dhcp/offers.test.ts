@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseDhcpLease } from '../../api/index.ts'
-import { address } from '../../testing/allocator.ts'
-import { dhcpPool } from '../../testing/dhcp-setup.ts'
+import { address } from '../../testing/controller/allocator.ts'
+import { dhcpPool } from '../../testing/controller/dhcp-setup.ts'
 import { sameAddress } from '../ip/index.ts'
 import { offerObjection, type Surroundings, suggestedAddress } from './offers.ts'
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aPool } from '../../testing/cluster-state.ts'
 import {
   FIRST,
   followingPool,
@@ -11,7 +10,8 @@ import {
   START_MS,
   THIRD,
   UNIQUE_LOCAL,
-} from '../../testing/link-prefix.ts'
+} from '../../testing/controller/link-prefix.ts'
+import { aPool } from '../../testing/speaker/cluster-state.ts'
 import type { Pool } from '../config/index.ts'
 import { parsePrefix } from '../ip/index.ts'
 import { choosePrefix, type LinkReport, missingPrefix, nextStatus, type PrefixStatus } from './index.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { object } from '../../testing/cluster-objects.ts'
+import { object } from '../../testing/kubernetes/cluster-objects.ts'
 import { fitInto, knownSecrets, leaksIn, Pseudonyms, redactObject, redactText, withoutSecrets } from './index.ts'
 
 const decode = (text: string) => Buffer.from(text, 'base64').toString()

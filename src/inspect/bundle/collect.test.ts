@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import {
   advertisement,
   node,
@@ -12,10 +14,8 @@ import {
   service,
   slice,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { assertMatchesFile } from '../../testing/expected-file.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { assertMatchesFile } from '../../testing/system/expected-file.ts'
 import type { BundleOptions } from './collect.ts'
 import { collectBundle, recordedIn } from './index.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { node, object } from '../../testing/cluster-objects.ts'
+import { node, object } from '../../testing/kubernetes/cluster-objects.ts'
 import { Pseudonyms } from './index.ts'
 
 test('a pseudonym names the kind, and a name that two kinds share has one', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { object } from '../../testing/cluster-objects.ts'
+import { object } from '../../testing/kubernetes/cluster-objects.ts'
 import { maskArgument } from './harmless.ts'
 import {
   fitInto,

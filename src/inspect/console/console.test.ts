@@ -13,7 +13,7 @@ import {
   service,
   slice,
   speakerPod,
-} from '../../testing/cluster-objects.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { clusterOf, NOT_QUERIED } from '../source/index.ts'
 import { changesBetween, GracePeriod, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
 

@@ -3,6 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import { aSession } from '../../testing/inspect/maintenance.ts'
 import {
   advertisement,
   announcement,
@@ -14,10 +17,7 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
-import { aSession } from '../../testing/maintenance.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { type Entry, type Feed, type Model, openConsole, type ServicePath } from './index.ts'
 
 const BLUE = pool('blue', ['192.0.2.0/24'])

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import { node, object, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
 import {
   aCluster,
   answeredBy,
@@ -13,7 +12,8 @@ import {
   OVERLAPPING,
   probed,
   VIEWS,
-} from '../../testing/diagnosis.ts'
+} from '../../testing/inspect/diagnosis.ts'
+import { node, object, pool, service, slice, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 import { pathOf } from './index.ts'
 
 function path(fault: Fault) {

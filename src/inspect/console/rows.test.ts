@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { node, object, pod, pool, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
+import { node, object, pod, pool, speakerPod, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 import { type Cluster, clusterOf } from '../source/index.ts'
 import { changesBetween, modelOf, type Observed, Quarantine } from './index.ts'
 

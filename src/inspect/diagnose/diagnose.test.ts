@@ -14,7 +14,7 @@ import {
   OVERLAPPING,
   probed,
   TO,
-} from '../../testing/diagnosis.ts'
+} from '../../testing/inspect/diagnosis.ts'
 import { NOT_QUERIED } from '../source/index.ts'
 import { adviceAgainst } from './causes/advice.ts'
 import { culpritOf, type Diagnosis, diagnoseConfig, diagnoseService } from './index.ts'

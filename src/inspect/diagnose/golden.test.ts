@@ -5,8 +5,8 @@ import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { diagnosisText, type Layout } from '../../apps/cli/diagnose/text.ts'
-import { assertMatchesFile } from '../../testing/expected-file.ts'
-import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/recordings.ts'
+import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/inspect/recordings.ts'
+import { assertMatchesFile } from '../../testing/system/expected-file.ts'
 import {
   type Check,
   type Diagnosis,

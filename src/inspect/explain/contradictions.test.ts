@@ -3,7 +3,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { type Answers, type Cluster, clusterOf } from '../source/index.ts'
 import { explainService } from './index.ts'
 

@@ -3,7 +3,15 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { ServiceView, SessionView } from '../../speaker-api/index.ts'
-import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pool,
+  service,
+  slice,
+  speakerPod,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { type Answers, clusterOf, speakerNodes } from '../source/index.ts'
 import { type Explanation, explainService, hasRouter } from './index.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { formatReason } from '../../core/reasons/reason.ts'
-import { node, pod, speakerPod } from '../../testing/cluster-objects.ts'
+import { node, pod, speakerPod } from '../../testing/kubernetes/cluster-objects.ts'
 import { clusterOf } from '../source/index.ts'
 import { controllerTrouble, membersOf, whyIdle } from './index.ts'
 

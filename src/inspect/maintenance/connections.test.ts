@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aSituation } from '../../testing/maintenance.ts'
+import { aSituation } from '../../testing/inspect/maintenance.ts'
 import { labelChange, withConnections } from './index.ts'
 
 function situation(args = ['--keep-connections-port=7948'], announcer = 'n2') {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/maintenance.ts'
+import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { drainProgress } from './index.ts'
 
 const WEB = { name: 'web', ip: '10.0.0.1', localOn: ['n1', 'n2'], prefers: 'n1' }

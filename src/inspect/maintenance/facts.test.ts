@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { speakerPod } from '../../testing/cluster-objects.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import { speakerPod } from '../../testing/kubernetes/cluster-objects.ts'
 import { layer2ServicesIn, readFacts } from './facts.ts'
 
 const METRICS = 'metallb_speaker_announced{ip="10.0.0.1",protocol="layer2",service="default/web"} 1\n'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aSituation, type Sketch } from '../../testing/maintenance.ts'
+import { aSituation, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { moveProgress, whyNotMovable } from './index.ts'
 
 const KEY = 'default/web'

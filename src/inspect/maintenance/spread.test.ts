@@ -4,8 +4,8 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { recordsOf, services } from '../../api/index.ts'
 import { RECORDS } from '../../core/kubernetes/service-records.ts'
 import { KubeError } from '../../ports/index.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
-import { aSituation } from '../../testing/maintenance.ts'
+import { aSituation } from '../../testing/inspect/maintenance.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { spreadChange } from './index.ts'
 
 const WEB = { name: 'web', ip: '10.0.0.1' }

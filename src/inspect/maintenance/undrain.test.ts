@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/maintenance.ts'
+import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { undrainProgress } from './index.ts'
 
 const BEFORE: Sketch = { services: [{ name: 'web', ip: '10.0.0.1', prefers: 'n1' }], announces: { n2: ['web'] } }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { KubeError } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { type Progress, waitForChange } from './index.ts'
 
 const MOVES = [{ service: 'default/web', addresses: [], from: ['n1'], to: 'n2' }]

@@ -2,8 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { DRAIN_LABEL } from '../../core/kubernetes/service.ts'
-import { advertisement, node, object, peer, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import {
+  advertisement,
+  node,
+  object,
+  peer,
+  pool,
+  service,
+  slice,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { clusterOf } from '../source/index.ts'
 import { planCluster, previewChange, previewSteps, runInSlices, withChange } from './index.ts'
 

@@ -12,7 +12,7 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { type Cluster, clusterOf } from '../source/index.ts'
 import { byNode, previewChange, withChange } from './index.ts'
 

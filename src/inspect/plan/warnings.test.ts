@@ -5,8 +5,16 @@ import { sha256 as hash } from '../../adapters/system/hash.ts'
 import { ipAddressPools } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
-import { advertisement, node, object, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pool,
+  service,
+  slice,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { explainService, hasRouter } from '../explain/index.ts'
 import { clusterOf, listCluster, misplacedReasons } from '../source/index.ts'
 import { previewChange } from './index.ts'

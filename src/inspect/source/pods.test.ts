@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { PodResource } from '../../api/index.ts'
-import { pod } from '../../testing/cluster-objects.ts'
+import { pod } from '../../testing/kubernetes/cluster-objects.ts'
 import { lbClassOf, metricsPortOf, speakerOptions } from './pods.ts'
 
 /** With another container in front, whose flags do not count. */

@@ -2,7 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type KubeErrorCode, type ListOptions } from '../../ports/index.ts'
-import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pool,
+  service,
+  slice,
+  speakerPod,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { gatherObjects, recordedIn } from '../bundle/index.ts'
 import { clusterIn, listCluster, savedCluster } from './cluster.ts'
 import { readLive } from './configuration.ts'

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import type { PodResource } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError, type MetricsServer } from '../../ports/index.ts'
-import { object, pod, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import { object, pod, speakerPod, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 import { answeredAmong, SpeakerClient, silentAmong } from './index.ts'
 
 const [N1, N2, N3] = [speakerPod('n1'), speakerPod('n2'), speakerPod('n3')]

@@ -5,6 +5,8 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import type { NodeReport } from '../../core/announcement/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import {
   advertisement,
   announcement,
@@ -17,10 +19,8 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { aDataPlane } from '../../testing/data-planes.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { aDataPlane } from '../../testing/speaker/data-planes.ts'
 import { type Model, openConsole } from '../console/index.ts'
 import { listCluster } from '../source/index.ts'
 import { type ClusterStatus, observe, statusOf } from './index.ts'

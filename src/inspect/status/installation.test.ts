@@ -4,10 +4,19 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { AGENT_PROBLEMS_ANNOTATION } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { aDataPlane } from '../../testing/data-planes.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+} from '../../testing/kubernetes/cluster-objects.ts'
+import { aDataPlane } from '../../testing/speaker/data-planes.ts'
 import { listCluster } from '../source/index.ts'
 import { observe, protectionsText, statusOf } from './index.ts'
 

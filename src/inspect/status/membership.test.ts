@@ -2,9 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { advertisement, announcement, node, pod, pool, service, withMetadata } from '../../testing/cluster-objects.ts'
-import { aView } from '../../testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aView } from '../../testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import {
+  advertisement,
+  announcement,
+  node,
+  pod,
+  pool,
+  service,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { listCluster } from '../source/index.ts'
 import { type ClusterStatus, observe, statusOf } from './index.ts'
 

@@ -13,7 +13,7 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { evidenceAboutCluster } from '../diagnose/index.ts'
 import { clusterOf } from '../source/index.ts'
 import { statusOf } from './index.ts'

@@ -3,8 +3,15 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { NOT_SENT_ANNOTATION } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { announcement, node, peer, service, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
-import { aSession } from '../../testing/maintenance.ts'
+import { aSession } from '../../testing/inspect/maintenance.ts'
+import {
+  announcement,
+  node,
+  peer,
+  service,
+  speakerPod,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { clusterOf } from '../source/index.ts'
 import { addressRows, statusOf } from './index.ts'
 

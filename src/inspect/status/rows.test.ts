@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
+import { aSession } from '../../testing/inspect/maintenance.ts'
 import {
   announcement,
   node,
@@ -13,8 +14,7 @@ import {
   service,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { aSession } from '../../testing/maintenance.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { type Cluster, clusterOf } from '../source/index.ts'
 import { type Observed, rowsOf } from './index.ts'
 

@@ -3,6 +3,8 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import { aSession } from '../../testing/inspect/maintenance.ts'
 import {
   advertisement,
   announcement,
@@ -15,9 +17,7 @@ import {
   slice,
   speakerPod,
   withMetadata,
-} from '../../testing/cluster-objects.ts'
-import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
-import { aSession } from '../../testing/maintenance.ts'
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { diagnoseService } from '../diagnose/index.ts'
 import { type Cluster, clusterOf, listCluster, NOT_QUERIED } from '../source/index.ts'
 import { addressRows, type ClusterStatus, lookUpAddress, type Observed, observe, statusOf, usageText } from './index.ts'

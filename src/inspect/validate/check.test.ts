@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { node, peer, pool } from '../../testing/cluster-objects.ts'
+import { node, peer, pool } from '../../testing/kubernetes/cluster-objects.ts'
 import { parseObjects } from '../files/index.ts'
 import { type CheckOptions, check, checkCluster, requireObjects, type Verdict } from './index.ts'
 

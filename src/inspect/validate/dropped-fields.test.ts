@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { communities, frrConfigurations } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
-import { FakeKube } from '../../testing/fake-kube.ts'
+import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { checkCluster, withDroppedFields } from './index.ts'
 
 const stored = (namespace: string, spec: object) => ({ metadata: { namespace, name: 'a' }, spec }) as KubeObject

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { advertisement, object, pool, withMetadata } from '../../testing/cluster-objects.ts'
-import { SERVICE_VARIANTS, variantService } from '../../testing/service-variants.ts'
+import { advertisement, object, pool, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
+import { SERVICE_VARIANTS, variantService } from '../../testing/kubernetes/service-variants.ts'
 import { parseObjects, usable } from '../files/index.ts'
 import { check, difference, type Verdict } from './index.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ServiceResource } from '../../api/index.ts'
-import { poolOf } from '../../testing/service-setup.ts'
+import { poolOf } from '../../testing/controller/service-setup.ts'
 import { clusterOf } from '../source/index.ts'
 import { serviceProblems } from './services.ts'
 

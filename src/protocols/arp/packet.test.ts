@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { BROADCAST, type Mac, macFromBytes, parseAddress } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { type ArpPacket, decodeArp, encodeArp, REPLY, REQUEST } from './index.ts'
 
 const client = '02:00:00:00:00:01' as Mac

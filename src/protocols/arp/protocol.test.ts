@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../../ports/index.ts'
-import { FakeLink, QUEUE_LENGTH } from '../../testing/fake-link.ts'
+import { FakeLink, QUEUE_LENGTH } from '../../testing/network/fake-link.ts'
 import { type AnnouncedOn, decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
 import { arpTakeoverMessages } from '../quiet-takeover/index.ts'
 import {

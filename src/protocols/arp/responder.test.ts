@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { BROADCAST, type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
 import { decodeArp, encodeArp, REPLY, REQUEST } from './packet.ts'
 import {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { type ControlPacket, decodeControl, decodeEcho, encodeControl, encodeEcho } from './index.ts'
 
 const first: ControlPacket = {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { LivenessTarget } from '../../ports/index.ts'
-import { FAST } from '../../testing/bfd-pair.ts'
-import { FakeRandom } from '../../testing/fake-random.ts'
+import { FAST } from '../../testing/bgp/bfd-pair.ts'
+import { FakeRandom } from '../../testing/system/fake-random.ts'
 import { type Arrival, type ControlPacket, type Entry, encodeControl, Session, SessionTable } from './index.ts'
 
 const address = (text: string) => parseAddress(text)!

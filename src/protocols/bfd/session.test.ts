@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { BfdSpeaker, bfdPair, FAST } from '../../testing/bfd-pair.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import { BfdSpeaker, bfdPair, FAST } from '../../testing/bgp/bfd-pair.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { type BfdSettings, type ControlPacket, encodeControl } from './index.ts'
 
 const SLOW: BfdSettings = { ...FAST, receiveMs: 300, transmitMs: 300 }

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Mac } from '../../core/ip/index.ts'
-import { address } from '../../testing/allocator.ts'
-import { hex } from '../../testing/hex.ts'
+import { address } from '../../testing/controller/allocator.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { decodeDhcpFrame, encodeDhcpFrame } from './frame.ts'
 import { decodeMessage, encodeMessage, type Message } from './message.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import type { Mac } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame, MINIMUM_FRAME, payloadOffset } from './index.ts'
 
 const destination = 'ff:ff:ff:ff:ff:ff' as Mac

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { hmacSha256 } from '../../adapters/system/hmac.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
-import { FakeNetwork } from '../../testing/fake-network.ts'
-import { FakeRandom } from '../../testing/fake-random.ts'
-import { SimulatedHeartbeats } from '../../testing/simulated-heartbeats.ts'
+import { FakeNetwork } from '../../testing/network/fake-network.ts'
+import { SimulatedHeartbeats } from '../../testing/speaker/simulated-heartbeats.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
+import { FakeRandom } from '../../testing/system/fake-random.ts'
 import type { RefusedPacket } from './index.ts'
 
 const key = hmacSha256(new TextEncoder().encode('secret'))

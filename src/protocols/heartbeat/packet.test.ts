@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { hmacSha256 } from '../../adapters/system/hmac.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { decodeHeartbeat, encodeHeartbeat, type Heartbeat, HeartbeatError } from './index.ts'
 
 const key = hmacSha256(new TextEncoder().encode('secret'))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Scheduler } from '../../testing/scheduler.ts'
+import { Scheduler } from '../../testing/system/scheduler.ts'
 import {
   DEFAULT_TIMING,
   type Effect,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Clock } from '../../ports/index.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
+import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { suspicionTimeoutMs } from './arithmetic.ts'
 import { deadline } from './deadline.ts'
 import { Suspicion } from './suspicion.ts'

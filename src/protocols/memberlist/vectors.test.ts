@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aesGcm } from '../../adapters/system/aead.ts'
-import { FakeRandom } from '../../testing/fake-random.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
+import { FakeRandom } from '../../testing/system/fake-random.ts'
 import {
   type EnvelopeOptions,
   type Keyring,

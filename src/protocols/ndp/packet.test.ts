@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { type Mac, macFromBytes, parseAddress } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { decodeNdp, decodePacket, encodePacket, type NdpMessage, type NdpPacket } from './index.ts'
 
 const ip = (text: string) => parseAddress(text)!.value

@@ -2,8 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
 import { formatNetwork } from '../../core/link-prefix/index.ts'
-import { hex } from '../../testing/hex.ts'
-import { type Advertised, advertisementOf, FIRST, networkIn, ROUTER, SECOND } from '../../testing/link-prefix.ts'
+import {
+  type Advertised,
+  advertisementOf,
+  FIRST,
+  networkIn,
+  ROUTER,
+  SECOND,
+} from '../../testing/controller/link-prefix.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { Writer } from '../bytes/index.ts'
 import { MAX_PREFIXES, PrefixDiscovery } from './prefix-discovery.ts'
 import { decodePrefixInformation, putPrefixInformation } from './prefix-option.ts'

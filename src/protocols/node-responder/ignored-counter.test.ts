@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeMetrics } from '../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../testing/system/fake-metrics.ts'
 import { IgnoredCounter } from './ignored-counter.ts'
 
 const key = (name: string, reason: string) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { beforeEach, describe, test } from 'node:test'
-import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/takeover-segment.ts'
+import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/speaker/takeover-segment.ts'
 
 /** `earlyMs`: when the first takeover request comes that is not early. */
 function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {

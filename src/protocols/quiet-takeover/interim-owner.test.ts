@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { beforeEach, describe, test } from 'node:test'
 import { type Mac, macBytes } from '../../core/ip/index.ts'
-import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/takeover-segment.ts'
+import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/speaker/takeover-segment.ts'
 import { GratuitousSuppression } from './gratuitous-suppression.ts'
 import { RepeatedRequests } from './repeated-requests.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, macBytes, parseAddress } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { NdpProtocol, readFrame, textOf } from '../ndp/index.ts'
 import { ndpTakeoverMessages } from './ndp-messages.ts'
 

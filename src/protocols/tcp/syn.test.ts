@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
-import { hex } from '../../testing/hex.ts'
+import { hex } from '../../testing/network/hex.ts'
 import { answerIn, type SynPacket, synFrame } from './index.ts'
 
 const macs = { source: '02:00:00:00:00:02' as Mac, destination: '02:00:00:00:00:11' as Mac }

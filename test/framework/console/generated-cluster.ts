@@ -1,6 +1,6 @@
 /** Clusters of three sizes for the page, as objects in memory. Each has a few things wrong. */
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
-import { object, peer, pod, withMetadata } from '../../../src/testing/cluster-objects.ts'
+import { object, peer, pod, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
 
 export interface GeneratedNode {
   readonly name: string

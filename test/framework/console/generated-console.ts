@@ -6,9 +6,9 @@ import { Listeners } from '../../../src/core/collections/listeners.ts'
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import type { Reason } from '../../../src/core/reasons/reason.ts'
 import type { NeighborState } from '../../../src/speaker-api/index.ts'
-import { aView, FORWARDING } from '../../../src/testing/diagnosis.ts'
-import { FakeLiveCluster } from '../../../src/testing/fake-live-cluster.ts'
-import { aSession } from '../../../src/testing/maintenance.ts'
+import { aView, FORWARDING } from '../../../src/testing/inspect/diagnosis.ts'
+import { FakeLiveCluster } from '../../../src/testing/inspect/fake-live-cluster.ts'
+import { aSession } from '../../../src/testing/inspect/maintenance.ts'
 import { type GeneratedCluster, type GeneratedNode, objectsOf, routersOf } from './generated-cluster.ts'
 
 export interface GeneratedConsole {

@@ -1,5 +1,5 @@
 /** What a seed stands for: the options of MetalLB, and a schedule of faults that overlap. */
-import { FakeRandom } from '../../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../../src/testing/system/fake-random.ts'
 import type { Fault, FaultKind } from './kinds.ts'
 
 export const NODES = ['node1', 'node2', 'node3']

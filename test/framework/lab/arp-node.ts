@@ -6,7 +6,7 @@ import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { responderWorkerUrl } from '../../../src/apps/speaker/responder-worker-url.ts'
 import { formatAddress, parseAddress } from '../../../src/core/ip/index.ts'
 import type { Logger, NetworkInterface } from '../../../src/ports/index.ts'
-import { FakeMetrics } from '../../../src/testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../src/testing/system/fake-metrics.ts'
 
 export type Command =
   | { do: 'update'; table: [ip: string, interfaces: 'all' | string[]][] }

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Host } from '../../../src/lab/index.ts'
-import type { Advertised } from '../../../src/testing/link-prefix.ts'
+import type { Advertised } from '../../../src/testing/controller/link-prefix.ts'
 import { RADVD } from '../programs.ts'
 
 export class Radvd {

@@ -1,7 +1,7 @@
 /** Clients that miss the first gratuitous packets of a takeover. Their cache lasts for a minute here. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { peakRate } from '../../../src/testing/peak-rate.ts'
+import { peakRate } from '../../../src/testing/system/peak-rate.ts'
 import { isToAll } from '../network/segment.ts'
 import { servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'

@@ -1,5 +1,5 @@
 import type { Datagram, DatagramSocket, Random, StreamPort } from '../../../src/ports/index.ts'
-import type { Scheduler } from '../../../src/testing/scheduler.ts'
+import type { Scheduler } from '../../../src/testing/system/scheduler.ts'
 import type { Process } from '../process.ts'
 import { Links } from './links.ts'
 import { Streams } from './streams.ts'

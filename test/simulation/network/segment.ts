@@ -1,6 +1,6 @@
 /** The Ethernet segment, for ARP and NDP. */
 import { type Family, macBytes } from '../../../src/core/ip/index.ts'
-import type { Scheduler } from '../../../src/testing/scheduler.ts'
+import type { Scheduler } from '../../../src/testing/system/scheduler.ts'
 import { macOf } from './plan.ts'
 
 const DELAY_MS = 0.2

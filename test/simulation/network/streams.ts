@@ -7,7 +7,7 @@ import type {
   StreamPort,
   StreamTarget,
 } from '../../../src/ports/index.ts'
-import type { Scheduler } from '../../../src/testing/scheduler.ts'
+import type { Scheduler } from '../../../src/testing/system/scheduler.ts'
 import type { Process } from '../process.ts'
 import type { Links } from './links.ts'
 

@@ -4,7 +4,7 @@ import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import type { BfdProfile } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Logger } from '../../../ports/index.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { systemClock } from '../../system/clock.ts'
 import { LinuxLiveness } from './liveness.ts'
 

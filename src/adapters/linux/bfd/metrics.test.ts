@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { LivenessStatus, LivenessTarget } from '../../../ports/index.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { BfdMetrics, NO_COUNTS } from './metrics.ts'
 
 const to = (peer: string, more: Partial<LivenessTarget> = {}): LivenessTarget => ({

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Random } from '../../../ports/index.ts'
-import { FakeRandom } from '../../../testing/fake-random.ts'
+import { FakeRandom } from '../../../testing/system/fake-random.ts'
 import { BfdSender } from './sockets.ts'
 
 /** RFC 5881 section 4 */

@@ -4,7 +4,7 @@ import { type TestContext, test } from 'node:test'
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { LinuxHeartbeats } from './heartbeats.ts'
 import type { FromHeartbeats, ToHeartbeats } from './messages.ts'
 

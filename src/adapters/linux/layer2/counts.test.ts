@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { COUNTERS, GRATUITOUS } from '../../../protocols/responder/index.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { CountCollector } from './counts.ts'
 
 test('the series of announced addresses stay, and those of the last 1,000 former ones', () => {

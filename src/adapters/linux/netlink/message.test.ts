@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { type InterfaceChange, InterfaceTable } from '../../../protocols/node-responder/index.ts'
-import { hex } from '../../../testing/hex.ts'
+import { hex } from '../../../testing/network/hex.ts'
 import { dumpRequest, parseNetlink } from './message.ts'
 
 // Recorded on Linux 6.18 (x86-64), shortened to the attributes that are read and a few others.

@@ -4,8 +4,8 @@ import { type TestContext, test } from 'node:test'
 import { MessageChannel } from 'node:worker_threads'
 import { whyNoLinux } from '../../../../test/framework/skip.ts'
 import { waitFor } from '../../../lab/wait.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { SupervisedWorker } from './supervised-worker.ts'
 
 const skip = whyNoLinux()

@@ -9,7 +9,7 @@ import type { PodResource } from '../../../api/index.ts'
 import type { ResourceType } from '../../../core/kubernetes/object.ts'
 import { BUNDLE_FILE, gatherLogs, gatherObjects, recordedIn } from '../../../inspect/bundle/index.ts'
 import { type KubeApi, KubeError, UnreadableFile } from '../../../ports/index.ts'
-import { node, pool, service } from '../../../testing/cluster-objects.ts'
+import { node, pool, service } from '../../../testing/kubernetes/cluster-objects.ts'
 import { openBundle, writeBundle } from './file.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'bundle-test-'))

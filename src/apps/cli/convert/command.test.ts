@@ -6,7 +6,7 @@ import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { stringify } from 'yaml'
 import { parseObjects } from '../../../inspect/files/index.ts'
-import { captureOutput } from '../../../testing/captured-output.ts'
+import { captureOutput } from '../../../testing/system/captured-output.ts'
 import { main as configMapToCrs } from '../../configmaptocrs/main.ts'
 import { convertCommand } from './command.ts'
 

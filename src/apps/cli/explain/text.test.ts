@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { explainService } from '../../../inspect/explain/index.ts'
 import type { ServiceView } from '../../../speaker-api/index.ts'
-import { aCluster } from '../../../testing/diagnosis.ts'
+import { aCluster } from '../../../testing/inspect/diagnosis.ts'
 import { explanationText } from './text.ts'
 
 const REASON = { code: 'owner' as const, message: 'first of 2' }

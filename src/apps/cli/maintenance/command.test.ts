@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { drainProgress, type Outcome, type Progress, waitForChange } from '../../../inspect/maintenance/index.ts'
 import { type Clock, KubeError } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { aSituation } from '../../../testing/maintenance.ts'
+import { aSituation } from '../../../testing/inspect/maintenance.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { changesText, progressPrinter } from './text.ts'
 
 const MOVE = { service: 'default/web', addresses: ['10.0.0.1'], from: ['n1'], to: 'n2' }

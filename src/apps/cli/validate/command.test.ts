@@ -10,7 +10,7 @@ import { readLive } from '../../../inspect/source/index.ts'
 import { type CheckOptions, check, difference } from '../../../inspect/validate/index.ts'
 import { startApiServer } from '../../../lab/apiserver/index.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { captureOutput } from '../../../testing/captured-output.ts'
+import { captureOutput } from '../../../testing/system/captured-output.ts'
 import { validateCommand } from './command.ts'
 import { differenceText, verdictJson, verdictText } from './print.ts'
 

@@ -7,9 +7,9 @@ import { type Address, formatAddress, type Mac, parseAddress } from '../../../co
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { NetworkInterface, Stream, Tracing } from '../../../ports/index.ts'
 import { readNodeFacts, readProbeAnswer } from '../../../speaker-api/read.ts'
-import { aDataPlane } from '../../../testing/data-planes.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { aDataPlane } from '../../../testing/speaker/data-planes.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { keepOf } from '../caches.ts'
 import { probeRoute } from './probe-route.ts'
 

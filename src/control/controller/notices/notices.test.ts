@@ -12,9 +12,9 @@ import {
   services,
 } from '../../../api/index.ts'
 import type { EventTarget } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { ClusterUse } from '../../shared/cluster-use/index.ts'
 import { Notices } from './index.ts'
 import { AT_ONCE, GRACE_MS } from './reported-notices.ts'

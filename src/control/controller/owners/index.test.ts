@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { INTERIM_OWNER_LABEL, recordsOf, serviceL2Statuses, services } from '../../../api/index.ts'
 import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { recordOf } from '../../../core/kubernetes/service-records.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import {
   OwnerRecorder,
   type OwnerRecorderOptions,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type IPAddressPoolResource, ipAddressPools } from '../../../api/index.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 import { PoolStatusController } from './index.ts'
 
 const NAMESPACE = 'metallb-system'

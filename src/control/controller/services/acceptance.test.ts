@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { services } from '../../../api/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { DUAL, pin, poolOf, ServiceSetup, V6 } from '../../../testing/service-setup.ts'
+import { DUAL, pin, poolOf, ServiceSetup, V6 } from '../../../testing/controller/service-setup.ts'
 
 type Example = [name: string, pools: readonly Pool[], run: (setup: ServiceSetup) => Promise<void>]
 

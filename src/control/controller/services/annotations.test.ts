@@ -10,7 +10,7 @@ import {
   type RecordName,
 } from '../../../core/kubernetes/service.ts'
 import { RECORDS } from '../../../core/kubernetes/service-records.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 type Options = Parameters<typeof ServiceSetup.of>[1]
 

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { nodes } from '../../../api/index.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 
 const lan = poolOf('lan', ['10.0.0.0-10.0.0.3'])
 const nodeAt = (name: string, address: string) => ({

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { services } from '../../../api/index.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const conditionsOf = (setup: ServiceSetup, name: string) =>
   (setup.resource(name).status?.conditions ?? []).map(({ lastTransitionTime: _, ...rest }) => rest)

@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import { type ServiceResource, services } from '../../../api/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { type Change, KubeError } from '../../../ports/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 
 const p24 = poolOf('p', ['10.0.0.0/24'])
 const names = 'ABCDEFGH'

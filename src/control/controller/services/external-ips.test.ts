@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ServiceResource, services } from '../../../api/index.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 import { externalAddresses } from '../../shared/cluster-use/index.ts'
 
 const lan = poolOf('lan', ['10.0.0.0-10.0.0.2'])

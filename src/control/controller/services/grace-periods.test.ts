@@ -1,7 +1,7 @@
 /** When a Service keeps an address that it could not get again. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const p = poolOf('p', ['10.0.0.0/30'])
 const q = poolOf('q', ['10.1.0.0/32'])

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
-import { DUAL, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
+import { DUAL, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const GRACE_MS = 60_000
 /** Each has room for all Services, so that none has to take what another remembers. */

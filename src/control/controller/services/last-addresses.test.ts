@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
-import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const lan = poolOf('lan', ['10.0.0.0/24'])
 const recordOf = (setup: ServiceSetup, name: string) => setup.resource(name).metadata.annotations?.[LAST_IPS_ANNOTATION]

@@ -1,7 +1,7 @@
 /** Events for pending Services in a cluster without pools. */
 import { test } from 'node:test'
 import { configMaps } from '../../../api/index.ts'
-import { ServiceSetup } from '../../../testing/service-setup.ts'
+import { ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 test('one event says that there are no pools', async () => {
   const setup = await ServiceSetup.of([])

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Reservation } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { pin, poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { pin, poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const MINUTE = 60_000
 const reserve = (text: string, owner?: string, note = ''): Reservation => {

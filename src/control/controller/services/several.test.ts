@@ -1,7 +1,7 @@
 /** Several addresses of one family: `metallb.io/addresses-per-family`. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { DUAL, poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { DUAL, poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const asks = (count: string) => ({ annotations: { 'metallb.io/addresses-per-family': count } })
 const p = poolOf('p', ['10.0.0.0/29', 'fd00::/126'])

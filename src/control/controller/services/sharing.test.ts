@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Pool } from '../../../core/config/index.ts'
 import { MAX_QUOTED } from '../../../core/text/excerpt.ts'
-import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
+import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const pool = poolOf('p', ['10.0.0.1-10.0.0.9', 'fd00::1-fd00::9'])
 const limited: Pool = { ...pool, shareWithinNamespace: true }

@@ -1,6 +1,6 @@
 /** The order in which Services get addresses: requests for a certain address or pool come first. */
 import { test } from 'node:test'
-import { pin, poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+import { pin, poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const lan = poolOf('lan', ['10.0.0.0-10.0.0.3'])
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ServiceResource } from '../../../api/index.ts'
 import { POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { webhookHandlers } from './index.ts'
 
 const NAMESPACE = 'metallb-system'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SERVICE_NAME_LABEL } from '../../../api/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { serviceOfSize } from '../../../testing/service-of-size.ts'
+import { serviceOfSize } from '../../../testing/kubernetes/service-of-size.ts'
 import { MAX_TARGETS, planDetours, SERVICE_BUDGET } from './detours.ts'
 
 const on = (nodeName: string, more = {}) => ({ nodeName, ...more })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { DataPlaneDetector, type DataPlaneOptions } from './detector.ts'
 
 interface Node {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GATEWAY_GROUP, httpRoutes, type ReferenceGrantResource, referenceGrants } from '../../../api/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { backendKeys, type CachedRoute, onlyIngressBackends, onlyRouteBackends } from './backends.ts'
 
 const metadata = { namespace: 'shop', name: 'route' }

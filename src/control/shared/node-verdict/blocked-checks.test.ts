@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { BlockedChecks } from './index.ts'
 
 test('each node that blocks a check is logged once, with the configured port and what is lost', () => {

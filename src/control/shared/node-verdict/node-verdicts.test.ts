@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { PortAnswer, SpeakerLiveness } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeNodePorts } from '../../../testing/fake-node-ports.ts'
+import { FakeNodePorts } from '../../../testing/speaker/fake-node-ports.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { NodeVerdicts } from './index.ts'
 
 type Ports = [kubelet?: PortAnswer | undefined, kubeProxy?: PortAnswer]

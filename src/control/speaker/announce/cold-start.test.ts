@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SEARCH_MS } from '../../../ports/index.ts'
-import { type Bench, bench, config } from '../../../testing/announce-setup.ts'
-import { NODES } from '../../../testing/cluster-state.ts'
+import { type Bench, bench, config } from '../../../testing/speaker/announce-setup.ts'
+import { NODES } from '../../../testing/speaker/cluster-state.ts'
 
 async function joined(...active: string[]): Promise<Bench> {
   const setup = await bench({ members: ['node-a', ...active] })

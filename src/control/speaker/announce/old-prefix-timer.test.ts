@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatNetwork, networksOf } from '../../../core/link-prefix/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FIRST, followingPool, HOUR_MS, SECOND } from '../../../testing/link-prefix.ts'
+import { FIRST, followingPool, HOUR_MS, SECOND } from '../../../testing/controller/link-prefix.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { OldPrefixTimer } from './old-prefix-timer.ts'
 
 test('an old prefix leaves the configuration at its end, and a late configuration does not bring it back', () => {

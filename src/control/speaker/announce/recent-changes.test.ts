@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { anEndpoint } from '../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { anEndpoint } from '../../../testing/speaker/cluster-state.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { LEAVING_MS, NEW_ENDPOINT_MS, RecentChanges } from './recent-changes.ts'
 
 const [A, B] = [anEndpoint('node-a'), anEndpoint('node-b')]

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ReasonCode } from '../../../core/reasons/reason.ts'
-import { aService } from '../../../testing/cluster-state.ts'
-import { FakeRecorder } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeRecorder } from '../../../testing/kubernetes/fake-kube.ts'
+import { aService } from '../../../testing/speaker/cluster-state.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { Report } from './report.ts'
 
 function bench() {

@@ -4,6 +4,7 @@ import { endpointSlices, nodes, services } from '../../../api/kubernetes/index.t
 import type { Config } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
+import { FIRST, followingPool, SECOND } from '../../../testing/controller/link-prefix.ts'
 import {
   announcing,
   type Bench,
@@ -14,11 +15,10 @@ import {
   service,
   slice,
   standingBy,
-} from '../../../testing/announce-setup.ts'
-import { anAdvertisement, aPool, NODES } from '../../../testing/cluster-state.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
-import { startLayer2 } from '../../../testing/layer2-setup.ts'
-import { FIRST, followingPool, SECOND } from '../../../testing/link-prefix.ts'
+} from '../../../testing/speaker/announce-setup.ts'
+import { anAdvertisement, aPool, NODES } from '../../../testing/speaker/cluster-state.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/speaker/layer2-setup.ts'
 
 function withdrawals({ log }: Bench): unknown[] {
   return log.lines.filter(({ fields }) => fields.event === 'serviceWithdrawn').map(({ fields }) => fields.reason)

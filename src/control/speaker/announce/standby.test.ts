@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { nodes, services } from '../../../api/index.ts'
-import { type Bench, config, node, service, standingBy } from '../../../testing/announce-setup.ts'
-import { NODES } from '../../../testing/cluster-state.ts'
+import { type Bench, config, node, service, standingBy } from '../../../testing/speaker/announce-setup.ts'
+import { NODES } from '../../../testing/speaker/cluster-state.ts'
 import type { AnnounceProtocol } from './protocol.ts'
 
 const ORPHAN = '192.168.1.241'

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { Announcement, NotAnnounced } from '../../../core/announcement/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { ReasonCode } from '../../../core/reasons/reason.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { LeaderChanges } from './leader-changes.ts'
 import { Unannounced } from './unannounced.ts'
 

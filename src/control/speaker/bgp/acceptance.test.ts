@@ -4,8 +4,8 @@ import { test } from 'node:test'
 import type { ServiceRoute } from '../../../core/announcement/index.ts'
 import { parseAddress, parsePrefix } from '../../../core/ip/index.ts'
 import { describeNotification } from '../../../protocols/bgp/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 
 const ip = (text: string) => parseAddress(text)!
 const routeTo = (prefix: string, change: Partial<ServiceRoute> = {}): ServiceRoute => ({

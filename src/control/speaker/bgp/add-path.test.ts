@@ -5,9 +5,9 @@ import type { ServiceRoute } from '../../../core/announcement/index.ts'
 import { type Family, formatPrefix, parseAddress, parsePrefix } from '../../../core/ip/index.ts'
 import type { Stream, StreamEvents } from '../../../ports/index.ts'
 import { decodeMessage, encodeMessage, Framer, offeredOpen } from '../../../protocols/bgp/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { theirSettings } from '../../../testing/bgp-settings.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { theirSettings } from '../../../testing/bgp/bgp-settings.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 
 const PREFIX = '203.0.113.7/32'
 

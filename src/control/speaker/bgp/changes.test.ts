@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { agree, offeredOpen } from '../../../protocols/bgp/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
 import { restartReasons, type SessionNeeds } from './changes.ts'
 import { type AddressedPeer, settingsOf, targetOf } from './settings.ts'
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parsePrefix } from '../../../core/ip/index.ts'
 import type { NeighborState } from '../../../speaker-api/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { FirstRoutes, type SeparateDaemon } from './first-routes.ts'
 
 const ROUTE = { prefix: parsePrefix('192.0.2.1/32')!, attributes: { communities: [] } }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { withFrrK8sNames } from './frrk8s-metrics.ts'
 
 const named = (name: string) => ({ name, help: '', labels: ['peer', 'vrf'] })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatCommunity } from '../../../core/config/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 
 async function established(shutdownGraceMs: number, change: Parameters<typeof aBgpPeer>[0] = {}) {
   const setup = new BgpSetup({ shutdownGraceMs })

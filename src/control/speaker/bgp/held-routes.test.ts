@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Admitted, admit } from '../../../core/announcement/index.ts'
-import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
-import { aClusterState, aPool, aService, NODES } from '../../../testing/cluster-state.ts'
-import { FakeMembership, FakeWatches, startLifecycle } from '../../../testing/fake-speaker.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
+import { aClusterState, aPool, aService, NODES } from '../../../testing/speaker/cluster-state.ts'
+import { FakeMembership, FakeWatches, startLifecycle } from '../../../testing/speaker/fake-speaker.ts'
 import { BgpProtocol, Rib } from './index.ts'
 
 /** A speaker with a peer whose session is not up yet. `outcomes` has the decision after each change of the hold. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
 
 test('a speaker dials at once when the link to its router returns, and not for the link of a new Pod', () => {
   const setup = new BgpSetup()

@@ -9,11 +9,11 @@ import type {
   StreamPort,
   StreamTarget,
 } from '../../../ports/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup, OURS } from '../../../testing/bgp-setup.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup, OURS } from '../../../testing/bgp/bgp-setup.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { type ListenAt, Listener } from './listener.ts'
 
 const ip = (text: string) => parseAddress(text)!

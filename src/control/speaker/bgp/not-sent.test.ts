@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup, OURS } from '../../../testing/bgp-setup.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup, OURS } from '../../../testing/bgp/bgp-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
 import { warnOfUnsentRoutes } from './index.ts'
 
 const DUAL_STACK = aBgpPeer({ dualStackAddressFamily: true })

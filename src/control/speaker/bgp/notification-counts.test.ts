@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup, OURS } from '../../../testing/bgp-setup.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup, OURS } from '../../../testing/bgp/bgp-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { NotificationCounts } from './notification-counts.ts'
 
 const peer = { peer: '192.0.2.1:179' }

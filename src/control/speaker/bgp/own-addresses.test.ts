@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import type { InterfaceAddress } from '../../../ports/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup, OURS } from '../../../testing/bgp-setup.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup, OURS } from '../../../testing/bgp/bgp-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
 import { localAddresses } from './own-addresses.ts'
 
 const ip = (text: string) => parseAddress(text)!

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ServiceRoute } from '../../../core/announcement/index.ts'
 import { parseAddress, parsePrefix } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup, OURS } from '../../../testing/bgp-setup.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup, OURS } from '../../../testing/bgp/bgp-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
 
 const ip = (text: string) => parseAddress(text)!
 

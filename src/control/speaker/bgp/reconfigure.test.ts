@@ -1,8 +1,8 @@
 /** Changes of a BGPPeer during a session, as the router sees them. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 import type { AddressedPeer } from './settings.ts'
 
 async function established(change: Partial<AddressedPeer> = {}) {

@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { type Admitted, admit } from '../../../core/announcement/index.ts'
 import type { BgpAdvertisement, Peer } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
-import { aClusterState, aPool, aService } from '../../../testing/cluster-state.ts'
+import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
+import { aClusterState, aPool, aService } from '../../../testing/speaker/cluster-state.ts'
 import type { AddressedPeer } from './settings.ts'
 
 const ip = (text: string) => parseAddress(text)!

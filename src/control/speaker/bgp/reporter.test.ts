@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { FakeRecorder } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { FakeRecorder } from '../../../testing/kubernetes/fake-kube.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { BgpReporter } from './index.ts'
 
 const PEER = aBgpPeer()

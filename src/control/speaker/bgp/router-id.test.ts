@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { crc32 } from 'node:zlib'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
 import { identifierOf, identify } from './router-id.ts'
 
 const ip = (text: string) => parseAddress(text)!

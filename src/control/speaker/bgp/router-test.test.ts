@@ -4,7 +4,7 @@ import type { Peer } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { RouterWatch, Stream, StreamEvents, StreamTarget } from '../../../ports/index.ts'
 import { encodeMessage } from '../../../protocols/bgp/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { ANSWER_MS, connectedRouters, testRouter, testRouterOfDaemon } from './router-test.ts'
 import { SessionHistory } from './session-history.ts'
 

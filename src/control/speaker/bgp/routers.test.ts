@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { formatAddress, type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../../../protocols/ethernet/index.ts'
 import { decodeRouterPacket, encodeRouterPacket, groupMac } from '../../../protocols/ndp/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLink } from '../../../testing/fake-link.ts'
-import { anInterface, FakeInterfaces } from '../../../testing/fake-speaker.ts'
+import { FakeLink } from '../../../testing/network/fake-link.ts'
+import { anInterface, FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { type KnownRouters, LinkRouters } from './routers.ts'
 
 const LINK_LOCAL = { address: parseAddress('fe80::a')!, length: 64 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Admitted, admit, type ClusterState } from '../../../core/announcement/index.ts'
-import { aClusterState, anEndpoint, aService } from '../../../testing/cluster-state.ts'
+import { aClusterState, anEndpoint, aService } from '../../../testing/speaker/cluster-state.ts'
 import { SessionReliance } from './session-reliance.ts'
 
 const PORT = 31000

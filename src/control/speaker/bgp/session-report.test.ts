@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 
 test('the reason keeps a refused OPEN while the router accepts no connections after it', async () => {
   const setup = new BgpSetup()

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Peer } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
 import { type AddressedPeer, peerLabel, settingsOf, targetOf } from './settings.ts'
 
 const ip = (text: string) => parseAddress(text)!

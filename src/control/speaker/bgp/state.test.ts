@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { BgpSetup } from '../../../testing/bgp-setup.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { BgpSetup } from '../../../testing/bgp/bgp-setup.ts'
 import { peerText } from './settings.ts'
 
 test('the state contains the status and configuration of a session, but no secrets', async () => {

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { nodes } from '../../../api/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
-import { address, range } from '../../../testing/allocator.ts'
-import { DhcpSetup, dhcpPool, macOf } from '../../../testing/dhcp-setup.ts'
-import { peakRate } from '../../../testing/peak-rate.ts'
+import { address, range } from '../../../testing/controller/allocator.ts'
+import { DhcpSetup, dhcpPool, macOf } from '../../../testing/controller/dhcp-setup.ts'
+import { peakRate } from '../../../testing/system/peak-rate.ts'
 
 const TOP = '192.0.2.99'
 const STRANGER = '02:00:00:00:00:77' as Mac

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { AgentProblems } from './index.ts'
 
 const BLOCKED = '[{"feature":"keepConnections","code":"portBlocked","message":"the port is closed"}]'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Datagram, DatagramSocket } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { GRACE_MS, passingCheck } from './index.ts'
 
 function open() {

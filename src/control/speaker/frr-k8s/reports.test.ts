@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpSessionStates, type FRRNodeStateResource, frrNodeStates } from '../../../api/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { FrrK8sReports } from './index.ts'
 
 function reportsWith(status: FRRNodeStateResource['status']) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parsePrefix } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
 import { updateBetween, withdraws } from './changes.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { SequenceNumbers } from './sequence.ts'

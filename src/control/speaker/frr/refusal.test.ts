@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aBgpPeer } from '../../../testing/bgp-peer.ts'
+import { aBgpPeer } from '../../../testing/bgp/bgp-peer.ts'
 import { readRefusal } from './refusal.ts'
 
 const peerAt = (address: string) => aBgpPeer({ name: address, endpoint: { address: parseAddress(address)! } })

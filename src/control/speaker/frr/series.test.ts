@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'
 import { readBfdCounters, readBfdPeers, readNeighbors, readSessions } from './vtysh.ts'
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { SEARCH_MS } from '../../../ports/index.ts'
-import { anInterface } from '../../../testing/fake-speaker.ts'
-import { startLayer2 } from '../../../testing/layer2-setup.ts'
+import { anInterface } from '../../../testing/speaker/fake-speaker.ts'
+import { startLayer2 } from '../../../testing/speaker/layer2-setup.ts'
 
 /** Announces 192.0.2.1 on eth0 and eth1. */
 function open() {

@@ -4,8 +4,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { type Standing, sleep } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
 import {
   anInterface,
   FakeClaims,
@@ -13,7 +11,9 @@ import {
   FakeMembership,
   FakeWatches,
   startLifecycle,
-} from '../../../testing/fake-speaker.ts'
+} from '../../../testing/speaker/fake-speaker.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { Yielding } from './yielding.ts'
 
 const HOSTS = [1, 2, 3, 4, 5, 6]

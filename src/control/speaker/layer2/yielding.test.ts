@@ -2,8 +2,6 @@ import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { SEARCH_MS, type Standing } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
 import {
   anInterface,
   FakeClaims,
@@ -11,7 +9,9 @@ import {
   FakeMembership,
   FakeWatches,
   startLifecycle,
-} from '../../../testing/fake-speaker.ts'
+} from '../../../testing/speaker/fake-speaker.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { Yielding } from './yielding.ts'
 
 const VIP = '192.168.1.240'

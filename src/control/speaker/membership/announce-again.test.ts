@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MembershipSetup } from '../../../testing/membership-setup.ts'
+import { MembershipSetup } from '../../../testing/speaker/membership-setup.ts'
 
 type Step = (setup: MembershipSetup) => void
 

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import { sleep } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeRandom } from '../../../testing/fake-random.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { FakeRandom } from '../../../testing/system/fake-random.ts'
 import { Joiner } from './joiner.ts'
 
 const [A, B, C] = ['10.0.0.1', '10.0.0.2', '10.0.0.3']

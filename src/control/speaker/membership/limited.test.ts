@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeNetwork } from '../../../testing/fake-network.ts'
-import { FakeRandom } from '../../../testing/fake-random.ts'
+import { FakeNetwork } from '../../../testing/network/fake-network.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
+import { FakeRandom } from '../../../testing/system/fake-random.ts'
 import { limited, RefusedPackets } from './index.ts'
 
 test('packets of a source beyond its limit are refused, counted, and logged once a minute', () => {

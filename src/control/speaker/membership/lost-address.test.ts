@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { pods } from '../../../api/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { SEARCH_MS } from '../../../ports/index.ts'
-import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
-import { anInterface, FakeInterfaces, FakeWatches } from '../../../testing/fake-speaker.ts'
-import { MembershipSetup } from '../../../testing/membership-setup.ts'
+import { FakeKube, FakeRecorder } from '../../../testing/kubernetes/fake-kube.ts'
+import { anInterface, FakeInterfaces, FakeWatches } from '../../../testing/speaker/fake-speaker.ts'
+import { MembershipSetup } from '../../../testing/speaker/membership-setup.ts'
 import { BindAddressWatch } from './bind-address.ts'
 
 const [OLD, NEW] = ['192.0.2.12', '192.0.2.42']

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type PodResource, pods } from '../../../api/kubernetes/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { Majority, minorityOf, seenOf } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Listeners } from '../../../core/collections/listeners.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { type ListedMember, MemberlistMetrics } from './index.ts'
 
 const member = (suspect: boolean): ListedMember => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import { anInterface, FakeInterfaces } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
 import { NeighborRefresh } from './index.ts'
 
 test('when its carrier is back, a link asks for the overdue speakers in its subnet until they answer', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseMac } from '../../../core/ip/index.ts'
-import { MembershipSetup } from '../../../testing/membership-setup.ts'
+import { MembershipSetup } from '../../../testing/speaker/membership-setup.ts'
 
 test('interfaces, report and MACs are published once, and count for this speaker at once', async () => {
   const setup = await new MembershipSetup({ heartbeats: undefined }).start()

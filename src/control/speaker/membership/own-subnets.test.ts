@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { NetworkInterface } from '../../../ports/index.ts'
-import { anInterface, FakeInterfaces } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
 import { OwnSubnets } from './own-subnets.ts'
 
 function link(name: string, ...cidrs: string[]): NetworkInterface {

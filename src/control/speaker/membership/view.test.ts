@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pods } from '../../../api/index.ts'
 import type { DirectEvidence } from '../../../ports/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { MembershipSetup, TRUST_MS } from '../../../testing/membership-setup.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
+import { MembershipSetup, TRUST_MS } from '../../../testing/speaker/membership-setup.ts'
 import { Majority } from './index.ts'
 
 const UNLISTED: [DirectEvidence['state'], Partial<DirectEvidence>, hasFoundAll: boolean, missesHalf: boolean][] = [

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { aPool } from '../../../testing/cluster-state.ts'
-import { anInterface, FakeInterfaces } from '../../../testing/fake-speaker.ts'
+import { aPool } from '../../../testing/speaker/cluster-state.ts'
+import { anInterface, FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
 import { PoolAddresses } from './pool-addresses.ts'
 
 const link = (name: string, ...ips: string[]) =>

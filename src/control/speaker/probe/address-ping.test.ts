@@ -4,8 +4,8 @@ import { setImmediate } from 'node:timers/promises'
 import type { Mac } from '../../../core/ip/index.ts'
 import { TRACE_MARK, type TracedPacket } from '../../../ports/index.ts'
 import { echoFrame } from '../../../protocols/tcp/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { ip, node, service } from '../../../testing/probing-node.ts'
+import { ip, node, service } from '../../../testing/speaker/probing-node.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { pingFromAddress } from './index.ts'
 
 const [ADDRESS, OWN, GATEWAY, CLIENT] = ['192.0.2.10', '192.0.2.1', '192.0.2.9', '198.51.100.7']

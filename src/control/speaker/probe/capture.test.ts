@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Mac } from '../../../core/ip/index.ts'
 import type { CapturedPacket, CaptureFilter, TransportPacket } from '../../../ports/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { ip, node, service } from '../../../testing/probing-node.ts'
+import { ip, node, service } from '../../../testing/speaker/probing-node.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { Captures } from './capture.ts'
 
 const NODE_MAC = '02:00:00:00:00:12' as Mac

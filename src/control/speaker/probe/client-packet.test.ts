@@ -3,8 +3,15 @@ import { test } from 'node:test'
 import type { ServiceResource } from '../../../api/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { ClientProbe, ClientSyn } from '../../../ports/index.ts'
-import { aDataPlane } from '../../../testing/data-planes.ts'
-import { dualStackLink, dualStackService, ip, node, service, withKernel } from '../../../testing/probing-node.ts'
+import { aDataPlane } from '../../../testing/speaker/data-planes.ts'
+import {
+  dualStackLink,
+  dualStackService,
+  ip,
+  node,
+  service,
+  withKernel,
+} from '../../../testing/speaker/probing-node.ts'
 import { type ProbeOptions, type ProbeSubject, pathsBy, tryAsClient } from './index.ts'
 
 async function tryBy(subject: ProbeSubject, via: readonly Address[], options: ProbeOptions) {

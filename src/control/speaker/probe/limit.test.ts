@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { MAX_CONCURRENT_PROBES, ProbeLimit } from './limit.ts'
 
 test('the same query shares only a probe that still runs, and few run at a time', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NetworkInterface } from '../../../ports/index.ts'
-import { aDataPlane } from '../../../testing/data-planes.ts'
+import { aDataPlane } from '../../../testing/speaker/data-planes.ts'
 import {
   dualStackLink,
   dualStackService,
@@ -11,7 +11,7 @@ import {
   service,
   slice,
   withKernel,
-} from '../../../testing/probing-node.ts'
+} from '../../../testing/speaker/probing-node.ts'
 import { nodeFacts, pathsBy, probeService, requestsOf, whoAnswers } from './index.ts'
 
 test('a speaker queries where the address is on-link, and connects only to what belongs to the Service', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ip, service } from '../../../testing/probing-node.ts'
+import { ip, service } from '../../../testing/speaker/probing-node.ts'
 import type { HttpGet } from '../../shared/data-plane/index.ts'
 import { queryProxy } from './proxy.ts'
 

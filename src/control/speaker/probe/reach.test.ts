@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
-import { ip, link, service, slice, withKernel } from '../../../testing/probing-node.ts'
+import { ip, link, service, slice, withKernel } from '../../../testing/speaker/probing-node.ts'
 import { type ProbeOptions, probeService } from './index.ts'
 
 const CLIENT = '198.51.100.7'

@@ -4,9 +4,9 @@ import { setImmediate } from 'node:timers/promises'
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import type { CapturedPacket, NeighborEntry, TracedPacket, Tracing } from '../../../ports/index.ts'
 import type { Obstacle } from '../../../speaker-api/index.ts'
-import { aDataPlane } from '../../../testing/data-planes.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { ip, link, service, slice } from '../../../testing/probing-node.ts'
+import { aDataPlane } from '../../../testing/speaker/data-planes.ts'
+import { ip, link, service, slice } from '../../../testing/speaker/probing-node.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { sendSeries, Traces } from './index.ts'
 
 const [CLIENT, ADDRESS, POD, GATEWAY] = ['192.0.2.2', '192.0.2.10', '10.0.0.1', '192.0.2.9']

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { type NotSent, notSentOf, serviceBGPStatuses } from '../../../api/index.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
+import { FakeClock } from '../../../testing/system/fake-clock.ts'
+import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { bgpStatus, ServiceStatusController } from './index.ts'
 
 function bench(node: string, kube = new FakeKube()) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aBgpAdvertisement } from '../../../testing/bgp-peer.ts'
-import { aPool } from '../../../testing/cluster-state.ts'
+import { aBgpAdvertisement } from '../../../testing/bgp/bgp-peer.ts'
+import { aPool } from '../../../testing/speaker/cluster-state.ts'
 import { echoConflicts } from './bfd-echo.ts'
 
 const POOLS = [aPool({ name: 'dual' }), aPool({ name: 'four', entries: ['10.1.0.0/24'] })]

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { object, pod } from '../../../testing/cluster-objects.ts'
+import { object, pod } from '../../../testing/kubernetes/cluster-objects.ts'
 import { clusterOf } from '../../source/index.ts'
 import { expectedOn } from './placement.ts'
 

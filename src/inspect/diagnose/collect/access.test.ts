@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ResourceType } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError } from '../../../ports/index.ts'
-import { pod, slice, withMetadata } from '../../../testing/cluster-objects.ts'
-import { aCluster, type Fault, VIEWS } from '../../../testing/diagnosis.ts'
+import { aCluster, type Fault, VIEWS } from '../../../testing/inspect/diagnosis.ts'
+import { pod, slice, withMetadata } from '../../../testing/kubernetes/cluster-objects.ts'
 import { evidenceAboutAccess } from './access.ts'
 
 interface Review {

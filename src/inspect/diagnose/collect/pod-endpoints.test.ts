@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { endpointSlices, pods } from '../../../api/index.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 
 test('only the status of a running Pod vouches for an endpoint, not the EndpointSlice', async () => {

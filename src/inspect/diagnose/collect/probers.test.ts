@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answeredBy, aView, BY_BGP, byNode, IP, probed, VIEWS } from '../../../testing/diagnosis.ts'
+import { answeredBy, aView, BY_BGP, byNode, IP, probed, VIEWS } from '../../../testing/inspect/diagnosis.ts'
 import { clientRoutes, hostsToPing, probersFor, routerRoutes } from './probers.ts'
 
 const { answers } = probed().probes

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type PodResource, pods } from '../../../api/index.ts'
-import { FakeLiveCluster } from '../../../testing/fake-live-cluster.ts'
+import { FakeLiveCluster } from '../../../testing/inspect/fake-live-cluster.ts'
 import type { Cluster } from '../../source/index.ts'
 import { evidenceAboutFrr } from './query-frr.ts'
 import { withFrrK8sPods } from './read-frr-k8s.ts'

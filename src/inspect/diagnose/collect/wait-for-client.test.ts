@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Clock, KubeError } from '../../../ports/index.ts'
 import type { ClientExchange } from '../../../speaker-api/index.ts'
-import { aCluster, aView, IP, VIEWS } from '../../../testing/diagnosis.ts'
+import { aCluster, aView, IP, VIEWS } from '../../../testing/inspect/diagnosis.ts'
 import type { SpeakerClient } from '../../source/index.ts'
 import { waitForClient } from './wait-for-client.ts'
 

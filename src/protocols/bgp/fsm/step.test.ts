@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ourSettings, theirOpen } from '../../../testing/bgp-settings.ts'
+import { ourSettings, theirOpen } from '../../../testing/bgp/bgp-settings.ts'
 import { BgpError } from '../errors.ts'
 import type { Message } from '../message/index.ts'
 import { agree } from '../negotiation.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { addressFromBytes, parseAddress, parsePrefix } from '../../../core/ip/index.ts'
-import { hex } from '../../../testing/hex.ts'
+import { hex } from '../../../testing/network/hex.ts'
 import type { Attribute } from '../attribute/index.ts'
 import { BgpError, type BgpErrorCode } from '../errors.ts'
 import { Framer } from '../framing.ts'

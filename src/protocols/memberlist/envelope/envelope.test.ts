@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aesGcm } from '../../../adapters/system/aead.ts'
-import { FakeRandom } from '../../../testing/fake-random.ts'
+import { FakeRandom } from '../../../testing/system/fake-random.ts'
 import { packCompound } from './compound.ts'
 import { pack } from './compression.ts'
 import { SEAL_OVERHEAD, seal, unseal } from './keys.ts'

@@ -11,8 +11,8 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../../../testing/cluster-state.ts'
-import { startLayer2 } from '../../../../testing/layer2-setup.ts'
+} from '../../../../testing/speaker/cluster-state.ts'
+import { startLayer2 } from '../../../../testing/speaker/layer2-setup.ts'
 import type { VerdictListener } from '../../../shared/node-verdict/index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeClock } from '../../../../testing/fake-clock.ts'
-import { FakeLifecycle, FakeWatches } from '../../../../testing/fake-speaker.ts'
+import { FakeLifecycle, FakeWatches } from '../../../../testing/speaker/fake-speaker.ts'
+import { FakeClock } from '../../../../testing/system/fake-clock.ts'
 import { RepetitionPolicy } from './repetitions.ts'
 import type { BeingCalled } from './state.ts'
 

@@ -1,5 +1,5 @@
-import { object, pool, service, withMetadata } from '../../../../testing/cluster-objects.ts'
-import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../../../testing/diagnosis.ts'
+import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../../../testing/inspect/diagnosis.ts'
+import { object, pool, service, withMetadata } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 const waiting = { service: service('web') }
 const manual = (name: string, index: number) =>

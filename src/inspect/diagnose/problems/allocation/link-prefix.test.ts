@@ -2,9 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatLinkReports, LINK_PREFIXES_ANNOTATION } from '../../../../api/index.ts'
 import type { LinkReport } from '../../../../core/link-prefix/index.ts'
-import { object } from '../../../../testing/cluster-objects.ts'
-import { aboutService, NODES, testPhase } from '../../../../testing/diagnosis.ts'
-import { FIRST, followingPoolResource, reportOf, SECOND, UNIQUE_LOCAL } from '../../../../testing/link-prefix.ts'
+import {
+  FIRST,
+  followingPoolResource,
+  reportOf,
+  SECOND,
+  UNIQUE_LOCAL,
+} from '../../../../testing/controller/link-prefix.ts'
+import { aboutService, NODES, testPhase } from '../../../../testing/inspect/diagnosis.ts'
+import { object } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 /** The reports are those of n1, n2 and n3. The last one counts for the remaining nodes too. */
 function about(current: string | undefined, ...reports: LinkReport[]) {

@@ -1,5 +1,4 @@
 import type { Reason } from '../../../../core/reasons/reason.ts'
-import { object, pod, service } from '../../../../testing/cluster-objects.ts'
 import {
   aboutService,
   aView,
@@ -14,7 +13,8 @@ import {
   probed,
   testPhase,
   VIEWS,
-} from '../../../../testing/diagnosis.ts'
+} from '../../../../testing/inspect/diagnosis.ts'
+import { object, pod, service } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 const FROM_N1 = 'pass announced: announced by layer 2 from n1'
 const NOBODY = 'no node announces the Service'

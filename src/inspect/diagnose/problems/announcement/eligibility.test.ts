@@ -1,5 +1,5 @@
-import { object, pod } from '../../../../testing/cluster-objects.ts'
-import { aboutNode, FORWARDING, testPhase } from '../../../../testing/diagnosis.ts'
+import { aboutNode, FORWARDING, testPhase } from '../../../../testing/inspect/diagnosis.ts'
+import { object, pod } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 const OPEN_PORTS = /^next: see that all speakers run, and let TCP and UDP 7946/
 const REMOVE_LABEL = /^next: remove the label node.kubernetes.io\/exclude-from-external-load-balancers/

@@ -10,7 +10,7 @@ import {
   HIDDEN,
   testPhase,
   VIEWS,
-} from '../../../../testing/diagnosis.ts'
+} from '../../../../testing/inspect/diagnosis.ts'
 import { diagnosePeer } from '../../index.ts'
 
 const SHOW = /^next: see that the router has IPv4 unicast enabled/

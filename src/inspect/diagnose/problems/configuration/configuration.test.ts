@@ -1,4 +1,3 @@
-import { object, pool } from '../../../../testing/cluster-objects.ts'
 import {
   aboutNode,
   aboutService,
@@ -8,7 +7,8 @@ import {
   HIDDEN,
   OVERLAPPING,
   testPhase,
-} from '../../../../testing/diagnosis.ts'
+} from '../../../../testing/inspect/diagnosis.ts'
+import { object, pool } from '../../../../testing/kubernetes/cluster-objects.ts'
 import { type ConfigSubject, diagnoseConfig } from '../../index.ts'
 
 const CORRECT = 'next: correct the objects that it names'

@@ -1,7 +1,16 @@
 import type { KubeObject } from '../../../../core/kubernetes/object.ts'
 import type { Connection } from '../../../../speaker-api/index.ts'
-import { service, slice } from '../../../../testing/cluster-objects.ts'
-import { aboutService, byNode, closed, type Fault, IP, probed, TO, testPhase } from '../../../../testing/diagnosis.ts'
+import {
+  aboutService,
+  byNode,
+  closed,
+  type Fault,
+  IP,
+  probed,
+  TO,
+  testPhase,
+} from '../../../../testing/inspect/diagnosis.ts'
+import { service, slice } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 const ANSWERS = 'pass answer: 1 endpoint answers'
 const ENDPOINT = 'answer @n2: the endpoint 10.0.0.1 port 8080 on n2'

@@ -1,5 +1,5 @@
-import { object, pod, speakerPod } from '../../../../testing/cluster-objects.ts'
-import { aboutNode, aboutService, NODES, testPhase, VIEWS } from '../../../../testing/diagnosis.ts'
+import { aboutNode, aboutService, NODES, testPhase, VIEWS } from '../../../../testing/inspect/diagnosis.ts'
+import { object, pod, speakerPod } from '../../../../testing/kubernetes/cluster-objects.ts'
 
 const CONTROLLER = 'pass controller: the controller runs'
 const SPEAKERS = 'pass speakers: speakers run on 3 nodes'

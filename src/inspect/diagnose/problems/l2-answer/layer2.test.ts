@@ -10,7 +10,7 @@ import {
   probed,
   testPhase,
   VIEWS,
-} from '../../../../testing/diagnosis.ts'
+} from '../../../../testing/inspect/diagnosis.ts'
 
 const ANSWERED = 'pass answers: n1 (02:00:00:00:00:01) answers ARP for 192.0.2.10'
 const UNANSWERED = 'fail answers @n1: n1 should answer ARP requests for 192.0.2.10, but n2, n3 got no answer'

@@ -1,6 +1,5 @@
 import type { KubeObject } from '../../../../core/kubernetes/object.ts'
 import type { ProbeAnswer } from '../../../../speaker-api/index.ts'
-import { service, slice } from '../../../../testing/cluster-objects.ts'
 import {
   aboutNode,
   aboutService,
@@ -17,7 +16,8 @@ import {
   TO,
   testPhase,
   VIEWS,
-} from '../../../../testing/diagnosis.ts'
+} from '../../../../testing/inspect/diagnosis.ts'
+import { service, slice } from '../../../../testing/kubernetes/cluster-objects.ts'
 import type { Attempt } from '../../collect/probers.ts'
 
 const FORWARDS = 'pass forwarding: packets are forwarded to the endpoints by n1'
