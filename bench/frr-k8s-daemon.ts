@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
-import { must, run } from '../src/lab/command.ts'
+import { must, run } from '../src/lab/host/command.ts'
 import { type Lab, waitFor } from '../src/lab/index.ts'
 import { FRR_K8S } from '../test/framework/programs.ts'
 

@@ -339,7 +339,11 @@ tools:
   - inspect/validate
   - lab
   - lab/apiserver
+  - lab/cluster
   - lab/demo
+  - lab/faults
+  - lab/host
+  - lab/network
   - lab/programs
   - ports
   - protocols/bfd

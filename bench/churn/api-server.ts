@@ -7,10 +7,10 @@ import { Connection, KubeClient, loadAccess } from '../../src/adapters/kube/inde
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../src/adapters/system/random.ts'
 import { createPki, issueUser, kubeconfig } from '../../src/lab/apiserver/index.ts'
+import { NAMESPACE } from '../../src/lab/cluster/objects.ts'
+import type { Processes } from '../../src/lab/host/processes.ts'
 import { labDirectory, type Plan, waitFor } from '../../src/lab/index.ts'
-import { NAMESPACE } from '../../src/lab/objects.ts'
-import type { Processes } from '../../src/lab/processes.ts'
-import { CONTROL_ADDRESS } from '../../src/lab/topology.ts'
+import { CONTROL_ADDRESS } from '../../src/lab/network/topology.ts'
 import { ETCD_3_5, KUBERNETES } from '../../test/framework/programs.ts'
 
 export const ETCD = 'http://127.0.0.1:2379'

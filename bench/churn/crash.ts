@@ -1,8 +1,8 @@
 /** Crashes the second node, and measures when the client has gratuitous ARP for the last of its addresses. */
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { speakerPod } from '../../src/lab/cluster/objects.ts'
 import { Host, ip, waitFor } from '../../src/lab/index.ts'
-import { speakerPod } from '../../src/lab/objects.ts'
 import type { Cluster } from './cluster.ts'
 import { balancerAddress } from './objects.ts'
 

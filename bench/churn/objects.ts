@@ -1,7 +1,7 @@
 /** The objects of the cluster, with the fields that a kubelet and the EndpointSlice controller write. */
 import { hash } from 'node:crypto'
 import type { EndpointSliceResource, NodeResource, ServiceResource } from '../../src/api/index.ts'
-import { NAMESPACE } from '../../src/lab/objects.ts'
+import { NAMESPACE } from '../../src/lab/cluster/objects.ts'
 import type { Speaker } from '../extra-speakers/index.ts'
 
 const IMAGES = 20

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { bgpAdvertisements, frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
-import { ip } from '../../src/lab/network.ts'
+import { ip } from '../../src/lab/network/network.ts'
 import { eventually } from '../framework/eventually.ts'
 import {
   addressesOf,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { before, test } from 'node:test'
-import { run } from '../../src/lab/command.ts'
+import { run } from '../../src/lab/host/command.ts'
 import { checkMonitors, containerOf, type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
 import { whyNoKustomize } from '../framework/skip.ts'
 

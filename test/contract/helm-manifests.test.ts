@@ -4,7 +4,7 @@ import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { test } from 'node:test'
-import { must } from '../../src/lab/command.ts'
+import { must } from '../../src/lab/host/command.ts'
 import { render } from '../../tools/manifests/chart.ts'
 import { writeAllInOne, writeChart } from '../../tools/manifests/release.ts'
 import { CHART, HELM, helmMissing, linesOf } from '../framework/deploy/helm.ts'

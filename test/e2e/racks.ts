@@ -7,7 +7,7 @@
  *                    └─ b2 10.4.0.1 ─┘
  */
 import type { Lab } from '../../src/lab/index.ts'
-import { ip } from '../../src/lab/network.ts'
+import { ip } from '../../src/lab/network/network.ts'
 import { sysctl } from '../framework/lab/commands.ts'
 import { BFD_MS, prepareRouter } from '../framework/routers/bgp-router.ts'
 import { Frr } from '../framework/routers/frr.ts'

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
-import { isInstalled } from '../../src/lab/tools.ts'
+import { isInstalled } from '../../src/lab/host/tools.ts'
 
 /** CAP_NET_ADMIN and CAP_SYS_ADMIN, as bits of capabilities(7). */
 const NAMESPACE_CAPABILITIES = (1n << 12n) | (1n << 21n)

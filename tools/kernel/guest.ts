@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import { cpSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
-import { must } from '../../src/lab/command.ts'
+import { must } from '../../src/lab/host/command.ts'
 import { CONTAINER_PACKAGES, KERNEL, PATH } from '../../test/framework/programs.ts'
 
 const MAX_MINUTES = 40

@@ -1,5 +1,5 @@
 /** The manifest of the demo: a pool, an advertisement, a Service and three back ends. */
-import { SERVICE_RANGE } from '../topology.ts'
+import { SERVICE_RANGE } from '../network/topology.ts'
 
 export const BACK_ENDS = ['web-1', 'web-2', 'web-3']
 

@@ -2,10 +2,10 @@
 
 import { style, table } from '../../adapters/system/terminal.ts'
 import { services } from '../../api/kubernetes/index.ts'
-import { type Failover, measureFailover } from '../failover.ts'
+import { type Failover, measureFailover } from '../faults/failover.ts'
+import { isInstalled } from '../host/tools.ts'
 import type { Lab } from '../lab.ts'
 import { nodeCommand } from '../programs.ts'
-import { isInstalled } from '../tools.ts'
 import { waitFor } from '../wait.ts'
 import { moveDuringDownload } from './download.ts'
 import { BACK_ENDS, DEMO_MANIFEST } from './manifest.ts'

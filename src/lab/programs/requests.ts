@@ -5,7 +5,7 @@
  * lab.
  */
 import { connect } from 'node:net'
-import type { Attempt } from '../probe.ts'
+import type { Attempt } from '../faults/probe.ts'
 
 /** After a longer stall the overdue requests are skipped, not sent in one burst. */
 const MAX_OVERDUE = 300

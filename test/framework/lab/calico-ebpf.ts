@@ -11,8 +11,8 @@
  * Unlike with Calico, Pods never see the client's address.
  */
 import { endpointSlices, services } from '../../../src/api/index.ts'
+import { proxyRules } from '../../../src/lab/cluster/proxy-rules.ts'
 import { inside, type Lab, must, type NodePlan } from '../../../src/lab/index.ts'
-import { proxyRules } from '../../../src/lab/proxy-rules.ts'
 import { KUBE_PROXY_PORT } from '../../../src/ports/index.ts'
 import { HealthPorts } from '../testbed/health-ports.ts'
 import { sh } from './commands.ts'

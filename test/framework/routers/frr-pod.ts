@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { must, run } from '../../../src/lab/command.ts'
+import { must, run } from '../../../src/lab/host/command.ts'
 import { waitFor } from '../../../src/lab/index.ts'
 import { inRelease, RELEASES } from './frr-releases.ts'
 

@@ -1,7 +1,7 @@
 /** The lab as a testbed. */
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { readManifest } from '../../../src/lab/apply.ts'
+import { readManifest } from '../../../src/lab/cluster/apply.ts'
 import { type Lab, type LabOptions, startLab, waitFor } from '../../../src/lab/index.ts'
 import { Injector } from '../faults/injector.ts'
 import { DaemonSet } from './daemon-set.ts'

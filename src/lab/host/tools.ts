@@ -1,8 +1,8 @@
 /** Checks for the programs that a lab needs. */
 import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { nodeCommand } from '../programs.ts'
 import { run } from './command.ts'
-import { nodeCommand } from './programs.ts'
 
 /** The Debian package of each program. */
 const TOOLS: Readonly<Record<string, string>> = {

@@ -1,8 +1,8 @@
 /** Ends processes in a lab's namespaces that the lab did not start, such as those of `metallbctl lab exec`. */
 import { readdirSync, statSync } from 'node:fs'
-import { namespacesLeft } from './network.ts'
+import { namespacesLeft } from '../network/network.ts'
+import { waitFor } from '../wait.ts'
 import { isRunning, type ProcessRecord, recordOf } from './state.ts'
-import { waitFor } from './wait.ts'
 
 const GRACE_MS = 2000
 

@@ -1,11 +1,11 @@
 /** Plays kube-proxy on every node: updates the nftables rules when Services or EndpointSlices change. */
-import type { EndpointSliceResource, ServiceResource } from '../api/kubernetes/index.ts'
-import { Subscriptions } from '../core/collections/listeners.ts'
-import type { Informer } from '../ports/index.ts'
-import { must } from './command.ts'
-import { inside } from './network.ts'
+import type { EndpointSliceResource, ServiceResource } from '../../api/kubernetes/index.ts'
+import { Subscriptions } from '../../core/collections/listeners.ts'
+import type { Informer } from '../../ports/index.ts'
+import { must } from '../host/command.ts'
+import { inside } from '../network/network.ts'
+import type { NodePlan } from '../network/topology.ts'
 import { proxyRules } from './proxy-rules.ts'
-import type { NodePlan } from './topology.ts'
 
 export interface KubeProxyOptions {
   readonly nodes: readonly NodePlan[]

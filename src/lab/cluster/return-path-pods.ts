@@ -1,12 +1,12 @@
 /** Plays the DaemonSet of `keepConnections`. No DaemonSet object exists, so a process that stops removes its rules. */
-import type { KubeClient } from '../adapters/kube/index.ts'
+import type { KubeClient } from '../../adapters/kube/index.ts'
+import { Host } from '../network/machine.ts'
+import type { NodePlan } from '../network/topology.ts'
+import { ROOT } from '../programs.ts'
 import { Applier, readManifest } from './apply.ts'
 import type { Daemons } from './daemons.ts'
-import { Host } from './machine.ts'
 import { returnPathObject } from './objects.ts'
 import { createPod } from './populate.ts'
-import { ROOT } from './programs.ts'
-import type { NodePlan } from './topology.ts'
 
 const FLAGS = ['--return-path=false', '--keep-connections-port=7948', '--health-probe-port=17474']
 

@@ -1,9 +1,9 @@
 /** Plays the node controller: reports nodes that do not reach the API server, and their Pods, as not ready. */
-import { nodes, pods } from '../api/kubernetes/index.ts'
-import type { KubeApi } from '../ports/index.ts'
+import { nodes, pods } from '../../api/kubernetes/index.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import type { NodePlan } from '../network/topology.ts'
 import type { Kubelet } from './kubelet.ts'
 import { daemonStatus, NAMESPACE, nodeStatus, speakerPod } from './objects.ts'
-import type { NodePlan } from './topology.ts'
 
 export interface NodeControllerOptions {
   readonly kube: KubeApi

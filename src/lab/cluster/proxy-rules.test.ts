@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { EndpointSliceResource, ServiceResource } from '../api/kubernetes/index.ts'
+import type { EndpointSliceResource, ServiceResource } from '../../api/kubernetes/index.ts'
 import { proxyRules } from './proxy-rules.ts'
 
 const VIP = '192.168.10.200'

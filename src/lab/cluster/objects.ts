@@ -1,6 +1,6 @@
 /** Node and Pod objects for the machines and daemons of the lab. */
-import type { NodeResource, PodResource } from '../api/kubernetes/index.ts'
-import type { NodePlan } from './topology.ts'
+import type { NodeResource, PodResource } from '../../api/kubernetes/index.ts'
+import type { NodePlan } from '../network/topology.ts'
 
 export const NAMESPACE = 'metallb-system'
 export const SPEAKER_LABELS = 'app=metallb,component=speaker'

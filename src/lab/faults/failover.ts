@@ -1,8 +1,8 @@
 /** Measures the outage that a client sees when the node that owns an address fails. */
 import { createInterface } from 'node:readline'
-import type { Lab } from './lab.ts'
+import type { Lab } from '../lab.ts'
+import { waitFor } from '../wait.ts'
 import { type Attempt, longestGap, Probe } from './probe.ts'
-import { waitFor } from './wait.ts'
 
 /** Times in milliseconds since 1970. */
 export interface Failover {

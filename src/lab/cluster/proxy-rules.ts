@@ -2,8 +2,8 @@
  * The nftables rules that play kube-proxy on a node, with one table for each IP family. Each new connection to a
  * Service goes to a random ready endpoint; connection tracking sends its later packets to the same one.
  */
-import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../api/kubernetes/index.ts'
-import { POD_CIDR, POD_CIDR6 } from './topology.ts'
+import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/kubernetes/index.ts'
+import { POD_CIDR, POD_CIDR6 } from '../network/topology.ts'
 
 interface Family {
   readonly name: 'ip' | 'ip6'

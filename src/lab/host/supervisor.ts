@@ -4,10 +4,10 @@
 import { spawn } from 'node:child_process'
 import { appendFileSync, cpSync, existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import type { LabOptions } from '../cluster/parts.ts'
+import { type Lab, startLab } from '../lab.ts'
+import { onWaiting } from '../wait.ts'
 import { type Request, serveRequests } from './control-socket.ts'
-import { type Lab, startLab } from './lab.ts'
-import type { LabOptions } from './parts.ts'
-import { onWaiting } from './wait.ts'
 
 type Message = { readonly line: string } | { readonly done: number }
 

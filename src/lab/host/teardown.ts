@@ -1,9 +1,9 @@
 /** Removes a lab from another process, running or crashed, by its recorded pids and the prefix of its namespaces. */
+import { removeNetwork } from '../network/network.ts'
+import { waitFor } from '../wait.ts'
 import { claimLab, type Holder, holderOf, holdsLab, labDirectory, releaseLab } from './claim.ts'
-import { removeNetwork } from './network.ts'
 import { isRunning, readState, removeDirectory } from './state.ts'
 import { endStrayProcesses, signal } from './stray-processes.ts'
-import { waitFor } from './wait.ts'
 
 const GRACE_MS = 60_000
 

@@ -3,9 +3,9 @@
  */
 import { readFileSync } from 'node:fs'
 import { parseAllDocuments } from 'yaml'
-import type { KubeClient } from '../adapters/kube/index.ts'
-import type { KubeObject, ResourceType } from '../core/kubernetes/object.ts'
-import { KubeError } from '../ports/index.ts'
+import type { KubeClient } from '../../adapters/kube/index.ts'
+import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import { KubeError } from '../../ports/index.ts'
 
 /** Parses the objects in a YAML text. Throws for invalid YAML and for documents that are no Kubernetes objects. */
 export function parseManifest(text: string, source: string): KubeObject[] {

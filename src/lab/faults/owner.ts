@@ -1,5 +1,5 @@
-import type { Host } from './machine.ts'
-import type { NodePlan } from './topology.ts'
+import type { Host } from '../network/machine.ts'
+import type { NodePlan } from '../network/topology.ts'
 
 /**
  * Makes the kernel resolve an IPv6 address again and prints the MAC address. ndisc6 cannot do this: it ignores replies

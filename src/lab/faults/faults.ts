@@ -1,9 +1,9 @@
 /** Injects faults into a lab and keeps track of them. */
-import { must } from './command.ts'
+import { must } from '../host/command.ts'
+import type { Processes, ProcessSpec } from '../host/processes.ts'
+import { inside, ip } from '../network/network.ts'
+import type { NodePlan, Plan } from '../network/topology.ts'
 import { faultRules, type LanFaults, NO_FAULTS } from './fault-rules.ts'
-import { inside, ip } from './network.ts'
-import type { Processes, ProcessSpec } from './processes.ts'
-import type { NodePlan, Plan } from './topology.ts'
 
 export type Network = 'lan' | 'mgmt'
 export const NETWORKS: readonly Network[] = ['lan', 'mgmt']

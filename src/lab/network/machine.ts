@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { type Output, type RunOptions, run } from './command.ts'
+import { type Output, type RunOptions, run } from '../host/command.ts'
 import { inside } from './network.ts'
 import type { Machine } from './topology.ts'
 

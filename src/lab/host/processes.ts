@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inside } from './network.ts'
+import { inside } from '../network/network.ts'
 import { type ProcessRecord, recordOf } from './state.ts'
 
 export interface ProcessSpec {

@@ -2,8 +2,8 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import type { Host } from './machine.ts'
-import { nodeCommand } from './programs.ts'
+import type { Host } from '../network/machine.ts'
+import { nodeCommand } from '../programs.ts'
 
 /** A completed or failed request. Times are in milliseconds since 1970. */
 export interface Attempt {

@@ -3,12 +3,12 @@
  */
 import { readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { KubeClient } from '../adapters/kube/index.ts'
-import { nodes, type PodResource, pods } from '../api/kubernetes/index.ts'
+import type { KubeClient } from '../../adapters/kube/index.ts'
+import { nodes, type PodResource, pods } from '../../api/kubernetes/index.ts'
+import { CONTROL_ADDRESS, type NodePlan, type Plan } from '../network/topology.ts'
+import { ROOT } from '../programs.ts'
 import { Applier, readManifest } from './apply.ts'
 import { controllerObject, daemonStatus, nodeObject, nodeStatus, speakerObject } from './objects.ts'
-import { ROOT } from './programs.ts'
-import { CONTROL_ADDRESS, type NodePlan, type Plan } from './topology.ts'
 
 const CRDS = 'deploy/crds'
 const crds = () =>

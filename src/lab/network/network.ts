@@ -1,5 +1,5 @@
 /** Creates and removes the namespaces and links of a lab, with one `ip -batch` call for each namespace. */
-import { CommandError, must, type RunOptions, run } from './command.ts'
+import { CommandError, must, type RunOptions, run } from '../host/command.ts'
 import { CONTROL_ADDRESS, type Machine, type NodePlan, namespacesOf, netnsPrefix, type Plan } from './topology.ts'
 
 /** The command prefix that runs a program inside the namespace. The process keeps its pid. */

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
-import { whyNoLinux } from '../../test/framework/skip.ts'
+import { whyNoLinux } from '../../../test/framework/skip.ts'
 import { claimLab, holderOf, holdsLab, LabInUse, labDirectory, releaseLab } from './claim.ts'
 
 const skip = whyNoLinux()

@@ -5,8 +5,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, statSync, writeSync } from 'node:fs'
+import { waitFor } from '../wait.ts'
 import { isRunning, type ProcessRecord, recordOf, userSuffix } from './state.ts'
-import { waitFor } from './wait.ts'
 
 export interface Holder extends ProcessRecord {
   /** The directory of the lab. */

@@ -1,14 +1,14 @@
 /** The components of a lab that act on API objects: kubelet, kube-proxy, node controller, and MetalLB's daemons. */
-import { endpointSlices, pods, services } from '../api/kubernetes/index.ts'
+import { endpointSlices, pods, services } from '../../api/kubernetes/index.ts'
+import type { Faults } from '../faults/faults.ts'
+import type { Processes } from '../host/processes.ts'
+import type { NodePlan, Plan } from '../network/topology.ts'
 import type { ControlPlane } from './control-plane.ts'
 import { Daemons } from './daemons.ts'
-import type { Faults } from './faults.ts'
 import { KubeProxy } from './kube-proxy.ts'
 import { Kubelet } from './kubelet.ts'
 import { NodeController } from './node-controller.ts'
-import type { Processes } from './processes.ts'
 import { ReturnPathPods } from './return-path-pods.ts'
-import type { NodePlan, Plan } from './topology.ts'
 
 export interface LabOptions {
   /** Number of nodes; default 3. */

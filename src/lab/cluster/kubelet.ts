@@ -3,13 +3,13 @@
  * in it, whatever its image, and reports its status.
  */
 import { once } from 'node:events'
-import { type PodResource, pods as podType } from '../api/kubernetes/index.ts'
-import { objectKey } from '../core/kubernetes/object.ts'
-import { type Change, type Informer, KUBELET_PORT, type KubeApi } from '../ports/index.ts'
-import { addPod, removePod } from './network.ts'
-import type { Processes, ProcessSpec } from './processes.ts'
-import { nodeCommand } from './programs.ts'
-import { type Machine, type NodePlan, netnsOf } from './topology.ts'
+import { type PodResource, pods as podType } from '../../api/kubernetes/index.ts'
+import { objectKey } from '../../core/kubernetes/object.ts'
+import { type Change, type Informer, KUBELET_PORT, type KubeApi } from '../../ports/index.ts'
+import type { Processes, ProcessSpec } from '../host/processes.ts'
+import { addPod, removePod } from '../network/network.ts'
+import { type Machine, type NodePlan, netnsOf } from '../network/topology.ts'
+import { nodeCommand } from '../programs.ts'
 
 /** A Pod with further fields that the lab reads. */
 interface LabPod extends PodResource {

@@ -5,11 +5,11 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { isInstalled } from '../host/tools.ts'
+import type { Lab } from '../lab.ts'
+import { Host } from '../network/machine.ts'
 import { ArpTable } from './failover.ts'
-import type { Lab } from './lab.ts'
-import { Host } from './machine.ts'
 import { Probe } from './probe.ts'
-import { isInstalled } from './tools.ts'
 
 /** `at` is in milliseconds since 1970. */
 export type LaneEvent =

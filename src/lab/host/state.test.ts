@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { whyNoLinux } from '../../test/framework/skip.ts'
+import { whyNoLinux } from '../../../test/framework/skip.ts'
 import { isRunning, readState, recordOf, writeState } from './state.ts'
 
 test('isRunning compares the start time, so that a reused pid is another process', { skip: whyNoLinux() }, async () => {
