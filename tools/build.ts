@@ -3,8 +3,8 @@ import { chmod, rename, rm, writeFile } from 'node:fs/promises'
 import { type BuildOptions, build } from 'esbuild'
 import { pageOptions } from '../src/apps/console/page-files.ts'
 import { isFresh } from '../src/lab/index.ts'
-import { BUNDLES, bundleOptions, singleFileOptions } from './bundles.ts'
-import { licensesOf, packagesOf } from './licenses.ts'
+import { BUNDLES, bundleOptions, singleFileOptions } from './bundle/bundles.ts'
+import { licensesOf, packagesOf } from './bundle/licenses.ts'
 
 if (process.argv.includes('--if-stale') && isFresh('dist/daemons/metallb.js')) process.exit()
 

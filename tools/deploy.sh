@@ -6,4 +6,4 @@ if on_debian && as_root; then
   install_debian eu-strip=elfutils
   [[ $* != *--registry* ]] || install_debian skopeo=skopeo
 fi
-exec node tools/deploy.ts "$@"
+exec node tools/deploy/main.ts "$@"

@@ -20,7 +20,7 @@ generate() {
   fi
   for name in "${names[@]}"; do
     if [ "$name" = manifests ]; then has_version 3.0 helm version && has_recent_kubectl || install_kubernetes; fi
-    node "tools/generate-$name.ts" "$@"
+    node "tools/generate/$name.ts" "$@"
   done
 }
 
@@ -34,7 +34,7 @@ case $1 in
     npm run --silent typecheck
     install_locked tools/knip
     tools/knip/node_modules/.bin/knip --no-progress --treat-config-hints-as-errors
-    node tools/generate-crds.ts --check
+    node tools/generate/crds.ts --check
     npm run --silent docs -- --build
     ;;
   generate) generate "${@:2}" ;;
@@ -46,6 +46,6 @@ case $1 in
   screenshots)
     prepare_lab
     install_debian chromium=chromium
-    exec node tools/screenshots.ts
+    exec node tools/recording/screenshots.ts
     ;;
 esac

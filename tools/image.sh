@@ -3,4 +3,4 @@
 source "$(dirname "$0")/setup.sh"
 install_packages
 if on_debian && as_root; then install_debian eu-strip=elfutils; fi
-exec node tools/image.ts "$@"
+exec node tools/image/main.ts "$@"

@@ -4,4 +4,4 @@ source "$(dirname "$0")/setup.sh"
 on_debian || stop "a release is made on Debian, or in the dev container. To install from here, use npm run deploy"
 install_packages
 install_debian eu-strip=elfutils skopeo=skopeo
-exec node tools/release.ts "$@"
+exec node tools/release/main.ts "$@"

@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/native-high-availability; change it there.
+# Written by tools/generate/manifests.ts from deploy/native-high-availability; change it there.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+# Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,5 @@
 # kubectl apply -k deploy/grafana
-# The dashboards as a ConfigMap for Grafana's dashboard sidecar. tools/generate-monitoring.ts writes the JSON files.
+# The dashboards as a ConfigMap for Grafana's dashboard sidecar. tools/generate/monitoring.ts writes the JSON files.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: metallb-system

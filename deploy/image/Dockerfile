@@ -10,7 +10,7 @@ COPY . .
 ARG METALLB_BUILD_VERSION
 ARG METALLB_BUILD_COMMIT
 ARG METALLB_BUILD_BRANCH
-RUN node tools/image.ts --layers /layers
+RUN node tools/image/main.ts --layers /layers
 
 # All images have the same files: a node of the cluster loads them once.
 FROM scratch AS files

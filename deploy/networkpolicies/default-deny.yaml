@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+# Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

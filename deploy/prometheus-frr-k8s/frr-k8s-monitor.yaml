@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+# Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

@@ -10,7 +10,7 @@ import type { Schema } from './schema.ts'
 const root = new URL('../..', import.meta.url)
 
 test('the definitions in deploy are those of src/api', () => {
-  const { status, stderr } = spawnSync(process.execPath, ['tools/generate-crds.ts', '--check'], { cwd: root })
+  const { status, stderr } = spawnSync(process.execPath, ['tools/generate/crds.ts', '--check'], { cwd: root })
   assert.equal(status, 0, String(stderr))
 })
 

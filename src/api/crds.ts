@@ -1,4 +1,4 @@
-/** All CustomResourceDefinitions. tools/generate-crds.ts writes them to deploy. */
+/** All CustomResourceDefinitions. tools/generate/crds.ts writes them to deploy. */
 import { bfdProfileCrd } from './bfd-profile.ts'
 import { bgpAdvertisementCrd } from './bgp-advertisement.ts'
 import { bgpPeerCrd } from './bgp-peer.ts'

@@ -71,7 +71,7 @@ describe('releases in a registry', () => {
   test('npm version has committed and tagged all that names the version', async () => {
     assert.notEqual(second.version, first.version)
     assert.equal(await shell(`git -C '${CLONE}' describe --dirty`), `v${second.version}`)
-    await shell(`cd '${CLONE}'; '${process.execPath}' tools/generate-manifests.ts --check`)
+    await shell(`cd '${CLONE}'; '${process.execPath}' tools/generate/manifests.ts --check`)
   })
 
   for (const [name, install] of Object.entries(INSTALLERS))

@@ -112,7 +112,7 @@ async function runOn(cluster: TestCluster): Promise<boolean> {
   return runInCluster({
     cluster,
     archives: await buildImages(cluster),
-    command: [process.execPath, 'tools/run-tests.ts', 'cluster', ...files],
+    command: [process.execPath, 'tools/test/run-tests.ts', 'cluster', ...files],
     keepsCluster: cluster === kept,
   })
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { buildInfo } from '../../tools/build-info.ts'
+import { buildInfo } from '../../tools/bundle/build-info.ts'
 
 test('the build information has the version, and the commit and branch of the clone', t => {
   const root = mkdtempSync(join(tmpdir(), 'build-info-'))

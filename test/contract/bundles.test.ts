@@ -6,7 +6,7 @@ import { test } from 'node:test'
 import { build, type Metafile } from 'esbuild'
 import { parse } from 'yaml'
 import { pageOptions } from '../../src/apps/console/page-files.ts'
-import { bundleOptions } from '../../tools/bundles.ts'
+import { bundleOptions } from '../../tools/bundle/bundles.ts'
 
 const { metafile, outputFiles } = await build({
   ...bundleOptions('daemons', 'dist/daemons'),
@@ -30,7 +30,7 @@ function foldersIn(outputs: readonly Metafile['outputs'][string][]): string[] {
   return [...new Set(files.flatMap(([file]) => folderOf(file) ?? []))].sort()
 }
 
-test('each bundle contains the folders that tools/bundle-contents.yaml lists', async () => {
+test('each bundle contains the folders that tools/bundle/contents.yaml lists', async () => {
   const contents: Record<string, string[]> = {}
   for (const [file, output] of Object.entries(metafile.outputs)) {
     const folders = foldersIn([output])
@@ -40,7 +40,7 @@ test('each bundle contains the folders that tools/bundle-contents.yaml lists', a
     const built = await build({ ...options, write: false, metafile: true })
     contents[name] = foldersIn(Object.values(built.metafile.outputs))
   }
-  assert.deepEqual(contents, parse(readFileSync('tools/bundle-contents.yaml', 'utf8')))
+  assert.deepEqual(contents, parse(readFileSync('tools/bundle/contents.yaml', 'utf8')))
 })
 
 test('the daemons import nothing of metallbctl, the page, the lab or the tests', () => {

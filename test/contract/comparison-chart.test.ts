@@ -15,7 +15,7 @@ function chartOf(cells: string): string {
 
 test('the chart is current', () => {
   const isCurrent = readFileSync(CHART, 'utf8') === drawChart(readEvents(readFileSync(PAGE, 'utf8')))
-  assert.ok(isCurrent, `${CHART} is outdated: run node tools/generate-chart.ts`)
+  assert.ok(isCurrent, `${CHART} is outdated: run node tools/generate/chart.ts`)
 })
 
 test('bars are proportional to the seconds', () => {

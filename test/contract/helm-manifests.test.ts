@@ -13,7 +13,7 @@ import { containerOf, parseManifests } from '../framework/deploy/manifests.ts'
 const skip = helmMissing()
 
 test('the manifests are up to date', { skip }, async () => {
-  await must([process.execPath, 'tools/generate-manifests.ts', '--check'], { timeoutMs: 300_000 })
+  await must([process.execPath, 'tools/generate/manifests.ts', '--check'], { timeoutMs: 300_000 })
 })
 
 test('only what the chart does not have is written by hand', () => {

@@ -31,7 +31,7 @@ test('helm lint reports no warnings', { skip }, async () => {
 })
 
 test('the schema of the values is up to date', () => {
-  const { status, stderr } = spawnSync(process.execPath, ['tools/generate-values-schema.ts', '--check'])
+  const { status, stderr } = spawnSync(process.execPath, ['tools/generate/values-schema.ts', '--check'])
   assert.equal(status, 0, String(stderr))
 })
 

@@ -14,7 +14,7 @@ import { RULES, type Rule } from '../framework/deploy/monitoring.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 
 test('the generated alerts and dashboards are up to date', async () => {
-  const { code, stderr } = await run([process.execPath, 'tools/generate-monitoring.ts', '--check'])
+  const { code, stderr } = await run([process.execPath, 'tools/generate/monitoring.ts', '--check'])
   assert.equal(code, 0, stderr)
 })
 

@@ -5,10 +5,10 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
-import { SUITES } from '../../tools/suites.ts'
 import { PARTS, type Part, partsOf } from '../../tools/test/parts.ts'
 import { Results } from '../../tools/test/results.ts'
 import { type Options, runParts } from '../../tools/test/run-parts.ts'
+import { SUITES } from '../../tools/test/suites.ts'
 import { summaryOf } from '../../tools/test/summary.ts'
 import { CLUSTERS } from '../cluster/clusters.ts'
 import { COMPARED_CLUSTERS } from '../upstream/clusters.ts'
@@ -39,7 +39,7 @@ function npmTest(...args: string[]) {
 function testing(code: string): Part {
   const file = join(folder, 'one.test.mjs')
   writeFileSync(file, `import { describe, test } from 'node:test'; ${code}`)
-  return part('suite', `env -u NODE_TEST_CONTEXT CI=true '${process.execPath}' tools/run-tests.ts unit ${file}`)
+  return part('suite', `env -u NODE_TEST_CONTEXT CI=true '${process.execPath}' tools/test/run-tests.ts unit ${file}`)
 }
 
 const skipping = (reason: string) => testing(`test('the switch', { skip: '${reason}' })`)

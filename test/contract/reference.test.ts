@@ -15,7 +15,7 @@ const sources = globSync('src/**/*.ts', { exclude: ['**/*.test.ts', 'src/testing
   .join('\n')
 
 test('docs/reference is up to date', () => {
-  const { status, stderr } = spawnSync(process.execPath, ['tools/generate-reference.ts', '--check'])
+  const { status, stderr } = spawnSync(process.execPath, ['tools/generate/reference.ts', '--check'])
   assert.deepEqual([String(stderr), status], ['', 0])
 })
 

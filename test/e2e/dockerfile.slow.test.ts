@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, run } from '../../src/lab/index.ts'
-import { buildInfo } from '../../tools/build-info.ts'
+import { buildInfo } from '../../tools/bundle/build-info.ts'
 import { configOf, IMAGES, imageRoot, whyNoImages } from '../framework/deploy/image-root.ts'
 import { whyNotInstalled } from '../framework/skip.ts'
 

@@ -327,8 +327,8 @@ describe('the BFD thread', options, () => {
     })
   })
 
-  // Needs --single-threaded-gc, as in the image (see tools/run-tests.ts): V8's helper threads would delay the real-time
-  // thread.
+  // Needs --single-threaded-gc, as in the image (see tools/test/run-tests.ts): V8's helper threads would delay the
+  // real-time thread.
   test('the session stays up while every core and the main thread are busy for 30 s', async () => {
     await withSession({}, async session => {
       await waitFor(() => session.status().detectionTimeMs === DETECTION_MS, 'the negotiated interval')

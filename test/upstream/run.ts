@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { appendReport } from '../../tools/test-report.ts'
+import { appendReport } from '../../tools/test/report.ts'
 import { metallbArchive, setUp, upstreamArchive } from '../framework/kubernetes/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'

@@ -1,6 +1,6 @@
 /** The names under which the cluster gets the images. */
 import { posix } from 'node:path'
-import { buildInfo } from '../build-info.ts'
+import { buildInfo } from '../bundle/build-info.ts'
 import { indexOf } from '../image/built.ts'
 import { sha256 } from '../release/files.ts'
 import type { Values } from './helm.ts'

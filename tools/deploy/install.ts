@@ -15,7 +15,7 @@ import { PULL_SECRET } from './pull-secret.ts'
 /** Adds what it makes to `made`, for the message after a failure. */
 export async function install(cluster: Cluster, plan: Plan, { isPlainHttp }: Options, made: string[]): Promise<void> {
   const { nodes, registry } = plan
-  const build = [process.execPath, 'tools/image.ts', `--arch=${architecturesOf(nodes).join()}`]
+  const build = [process.execPath, 'tools/image/main.ts', `--arch=${architecturesOf(nodes).join()}`]
   if (plan.needsBuild) await step('building the images', () => exec(build))
   const tag = contentTag()
 

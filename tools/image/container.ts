@@ -1,7 +1,7 @@
 /** The images are made of Debian's libraries. On other systems, the same build runs in a container of Debian. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { must, run } from '../../src/lab/index.ts'
-import { buildInfo } from '../build-info.ts'
+import { buildInfo } from '../bundle/build-info.ts'
 import { buildImage } from './dockerfile.ts'
 import { revision } from './images.ts'
 import type { Architecture } from './layers.ts'
@@ -41,7 +41,7 @@ export async function writeImagesIn(engine: Engine, dir: string, architectures: 
       apt-get update -qq
       apt-get install -qq --no-install-recommends elfutils
       npm ci --ignore-scripts --no-audit --no-fund
-      node tools/image.ts --arch ${architectures.join()} --out /images
+      node tools/image/main.ts --arch ${architectures.join()} --out /images
     } >&2
     tar -c -C /images blobs oci-layout index.json # the index comes last: it marks a complete layout`
   const container = [engine, 'run', '--rm', '--interactive', ...variables, buildImage(), 'sh', '-ec', script]

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { build, type Plugin } from 'esbuild'
-import { appendReport, countsOf } from '../test-report.ts'
+import { appendReport, countsOf } from '../test/report.ts'
 import { runInGuest } from './guest.ts'
 import { KERNEL_TESTS, PROGRAMS, parseResult } from './tests.ts'
 

@@ -1,9 +1,9 @@
 /** What the images and the npm package contain, as CycloneDX 1.6. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { NpmPackage } from '../bundle/licenses.ts'
 import type { Images } from '../image/images.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
-import type { NpmPackage } from '../licenses.ts'
 
 const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
 

@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process'
 import { relative } from 'node:path'
 import { parseArgs } from 'node:util'
-import { SUITES } from '../suites.ts'
 import { isNamed, PARTS, type Part, partsOf, TIERS } from './parts.ts'
 import { Results } from './results.ts'
 import { runParts } from './run-parts.ts'
 import { commandOf, RUNNERS, type Runner } from './runners.ts'
+import { SUITES } from './suites.ts'
 import { listOf, summaryOf } from './summary.ts'
 
 const USAGE = `usage: npm test -- [OPTION …] [PART or GROUP …]

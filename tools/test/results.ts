@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { readReports, sumOf, type TestReport } from '../test-report.ts'
 import type { Part } from './parts.ts'
+import { readReports, sumOf, type TestReport } from './report.ts'
 
 export interface Result {
   readonly hasPassed: boolean

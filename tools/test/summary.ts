@@ -1,6 +1,6 @@
 /** Parts and their results as tables for the terminal. */
-import { countsOf, notTested, sumOf } from '../test-report.ts'
 import type { Part } from './parts.ts'
+import { countsOf, notTested, sumOf } from './report.ts'
 import type { Results } from './results.ts'
 
 export const minutesOf = (seconds: number): string => `${(seconds / 60).toFixed(1)} min`

@@ -1,4 +1,4 @@
-# Written by tools/generate-crds.ts from src/api; change it there.
+# Written by tools/generate/crds.ts from src/api; change it there.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Written by tools/generate-monitoring.ts from tools/monitoring/alerts.ts; change it there.
+# Written by tools/generate/monitoring.ts from tools/monitoring/alerts.ts; change it there.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

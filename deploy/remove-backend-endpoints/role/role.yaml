@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+# Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

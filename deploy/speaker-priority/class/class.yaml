@@ -1,4 +1,4 @@
-# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+# Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:

@@ -1,4 +1,4 @@
-/** The files of the page. A bundle contains them: tools/bundles.ts puts their text in place of the variable. */
+/** The files of the page. A bundle contains them: tools/bundle/bundles.ts puts their text in place of the variable. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'

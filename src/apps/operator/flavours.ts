@@ -1,4 +1,6 @@
-/** The manifests of deploy. A bundle contains them: tools/bundles.ts puts their text in place of the variable. */
+/**
+ * The manifests of deploy. A bundle contains them: tools/bundle/bundles.ts puts their text in place of the variable.
+ */
 import { readFileSync } from 'node:fs'
 import { parseAllDocuments } from 'yaml'
 import { appliedType, type Flavours } from '../../control/operator/index.ts'

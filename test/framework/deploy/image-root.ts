@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isFresh, must } from '../../../src/lab/index.ts'
-import { buildInfo } from '../../../tools/build-info.ts'
+import { buildInfo } from '../../../tools/bundle/build-info.ts'
 import { ARCHITECTURES } from '../../../tools/image/layers.ts'
 import { whyNoLab } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
@@ -24,7 +24,7 @@ async function build(): Promise<void> {
   const { commit } = buildInfo('.')
   if (isFresh(`${UNPACKED}/umoci.json`) && (await labelOf('speaker', 'revision')).startsWith(commit)) return
   rmSync(UNPACKED, { recursive: true, force: true })
-  await must([process.execPath, 'tools/image.ts', `--arch=${OWN}`], SLOW)
+  await must([process.execPath, 'tools/image/main.ts', `--arch=${OWN}`], SLOW)
   await must(['umoci', 'unpack', `--image=${IMAGES}:speaker`, UNPACKED])
 }
 

@@ -1,4 +1,4 @@
-# Written by tools/generate-crds.ts from src/api; change it there.
+# Written by tools/generate/crds.ts from src/api; change it there.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

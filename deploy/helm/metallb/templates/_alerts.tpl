@@ -1,4 +1,4 @@
-{{/* Written by tools/generate-monitoring.ts from tools/monitoring/alerts.ts; change it there. */}}
+{{/* Written by tools/generate/monitoring.ts from tools/monitoring/alerts.ts; change it there. */}}
 {{- define "metallb.alerts" }}
 {{- $jobs := include "metallb.alert.jobs" . }}
 {{- with $alert := .Values.prometheus.prometheusRule.staleConfig }}

@@ -1,4 +1,4 @@
-# Written by tools/generate-crds.ts from src/api; change it there.
+# Written by tools/generate/crds.ts from src/api; change it there.
 bfdprofiles.metallb.io:
   group: metallb.io
   version: v1beta1

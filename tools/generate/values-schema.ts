@@ -1,10 +1,10 @@
 // Writes deploy/helm/metallb/values.schema.json: the types of the chart's values, and files/values.json: their names,
 // for the chart's notes. With --check it writes nothing and fails where a file differs.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { controllerFlags } from '../src/apps/controller/flags.ts'
-import type { FlagSpecs } from '../src/apps/flags.ts'
-import { speakerFlags } from '../src/apps/speaker/flags.ts'
-import { alertsOf, KUSTOMIZE } from './monitoring/alerts.ts'
+import { controllerFlags } from '../../src/apps/controller/flags.ts'
+import type { FlagSpecs } from '../../src/apps/flags.ts'
+import { speakerFlags } from '../../src/apps/speaker/flags.ts'
+import { alertsOf, KUSTOMIZE } from '../monitoring/alerts.ts'
 
 type Schema = Readonly<Record<string, unknown>>
 
@@ -179,7 +179,7 @@ const configuration = record(
 
 const schema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
-  $comment: 'Written by tools/generate-values-schema.ts; change it there.',
+  $comment: 'Written by tools/generate/values-schema.ts; change it there.',
   ...record({
     global: record({ imageRegistry: orNone(text) }),
     imagePullSecrets,
@@ -265,7 +265,7 @@ function pathsOf({ properties }: Schema, path: readonly string[] = []): string[]
 }
 
 for (const [name, content] of Object.entries({ 'values.schema.json': schema, 'files/values.json': pathsOf(schema) })) {
-  const file = new URL(`../deploy/helm/metallb/${name}`, import.meta.url)
+  const file = new URL(`../../deploy/helm/metallb/${name}`, import.meta.url)
   const wanted = `${JSON.stringify(content, null, 1)}\n`
   if (!process.argv.includes('--check')) writeFileSync(file, wanted)
   else if (readFileSync(file, 'utf8') !== wanted) {

@@ -6,11 +6,12 @@ import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wri
 import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parse } from 'yaml'
-import { buildInfo } from './build-info.ts'
-import { type Images, writeImages } from './image/images.ts'
-import { ARCHITECTURES, type Architecture } from './image/layers.ts'
-import type { ImageLayout } from './image/layout.ts'
-import { writeAllInOne, writeChart } from './manifests/release.ts'
+import { buildInfo } from '../bundle/build-info.ts'
+import { type Images, writeImages } from '../image/images.ts'
+import { ARCHITECTURES, type Architecture } from '../image/layers.ts'
+import type { ImageLayout } from '../image/layout.ts'
+import { writeAllInOne, writeChart } from '../manifests/release.ts'
+import { step } from '../step.ts'
 import {
   CHECKSUMS,
   DIGESTS,
@@ -19,12 +20,11 @@ import {
   writeChecksums,
   writeKrewPlugin,
   writePrograms,
-} from './release/files.ts'
-import { type Options, parseOptions, USAGE } from './release/options.ts'
-import { Registry } from './release/registry.ts'
-import { writeSboms } from './release/sbom.ts'
-import { checkKey, signFile, signImages } from './release/sign.ts'
-import { step } from './step.ts'
+} from './files.ts'
+import { type Options, parseOptions, USAGE } from './options.ts'
+import { Registry } from './registry.ts'
+import { writeSboms } from './sbom.ts'
+import { checkKey, signFile, signImages } from './sign.ts'
 
 const CHART = 'charts/metallb'
 /** npm runs scripts in the root of the checkout. */

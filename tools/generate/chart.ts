@@ -1,9 +1,9 @@
 // Draws the README's chart from the comparison with upstream in docs/performance.md. With --check it writes nothing
 // and fails if the chart differs.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { readEvents } from './chart/events.ts'
-import { CHART, drawChart } from './chart/svg.ts'
-import { PAGE } from './chart/table.ts'
+import { readEvents } from '../chart/events.ts'
+import { CHART, drawChart } from '../chart/svg.ts'
+import { PAGE } from '../chart/table.ts'
 
 const chart = drawChart(readEvents(readFileSync(PAGE, 'utf8')))
 if (!process.argv.includes('--check')) writeFileSync(CHART, chart)

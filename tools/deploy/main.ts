@@ -1,13 +1,13 @@
 /** `npm run deploy`: checks the cluster, asks, and then runs the image build, Helm and `metallbctl status --wait`. */
 import { createInterface } from 'node:readline/promises'
-import { Cluster } from './deploy/cluster.ts'
-import { describePlan } from './deploy/describe.ts'
-import { contentTag } from './deploy/images.ts'
-import { helmCommand, install } from './deploy/install.ts'
-import { type Options, parseOptions, USAGE } from './deploy/options.ts'
-import { makePlan } from './deploy/plan.ts'
-import { interruption, requireProgram, shellLine } from './deploy/programs.ts'
-import { step } from './step.ts'
+import { step } from '../step.ts'
+import { Cluster } from './cluster.ts'
+import { describePlan } from './describe.ts'
+import { contentTag } from './images.ts'
+import { helmCommand, install } from './install.ts'
+import { type Options, parseOptions, USAGE } from './options.ts'
+import { makePlan } from './plan.ts'
+import { interruption, requireProgram, shellLine } from './programs.ts'
 
 async function deploy(options: Options, made: string[]): Promise<void> {
   await Promise.all([requireProgram('kubectl'), requireProgram('helm')])

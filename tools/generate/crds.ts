@@ -2,14 +2,14 @@
 // and fails where the files differ.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stringify } from 'yaml'
-import { crds } from '../src/api/crds.ts'
-import { configurationKinds } from '../src/api/dropped-fields.ts'
-import { frrK8sCrds } from '../src/api/frr-k8s-crds.ts'
-import { metalLBCrd } from '../src/api/metallb.ts'
-import type { CustomResourceDefinition, Schema } from '../src/api/schema.ts'
+import { crds } from '../../src/api/crds.ts'
+import { configurationKinds } from '../../src/api/dropped-fields.ts'
+import { frrK8sCrds } from '../../src/api/frr-k8s-crds.ts'
+import { metalLBCrd } from '../../src/api/metallb.ts'
+import type { CustomResourceDefinition, Schema } from '../../src/api/schema.ts'
 
-const deploy = new URL('../deploy/', import.meta.url)
-const NOTE = '# Written by tools/generate-crds.ts from src/api; change it there.\n'
+const deploy = new URL('../../deploy/', import.meta.url)
+const NOTE = '# Written by tools/generate/crds.ts from src/api; change it there.\n'
 const written = (object: object) => `${NOTE}${stringify(object, { lineWidth: 120 })}`
 const fileOf = ({ spec }: CustomResourceDefinition) => `${spec.group}_${spec.names.plural}.yaml`
 

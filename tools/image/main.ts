@@ -1,16 +1,16 @@
 /**
  * Builds the images without a registry, and on Debian without a builder, in the OCI image layout build/images:
  *
- *   node tools/image.ts [--arch amd64,arm64] [--out DIR]
+ *   node tools/image/main.ts [--arch amd64,arm64] [--out DIR]
  *   skopeo copy --all oci:build/images:speaker docker://REGISTRY/metallb-ts/speaker:TAG
  *
  * The Dockerfile takes the files for its own architecture from here: --layers DIR.
  */
 import { parseArgs } from 'node:util'
-import { LAYOUT } from './image/built.ts'
-import { findEngine, writeImagesIn } from './image/container.ts'
-import { buildBundles, revision, writeImages } from './image/images.ts'
-import { ARCHITECTURES, type Architecture, writeLayers } from './image/layers.ts'
+import { LAYOUT } from './built.ts'
+import { findEngine, writeImagesIn } from './container.ts'
+import { buildBundles, revision, writeImages } from './images.ts'
+import { ARCHITECTURES, type Architecture, writeLayers } from './layers.ts'
 
 const { values } = parseArgs({
   options: { arch: { type: 'string' }, layers: { type: 'string' }, out: { type: 'string', default: LAYOUT } },

@@ -1,12 +1,12 @@
 // Makes the pictures of docs/images: npm run screenshots. The failover is that of a lab, and needs root. The other
 // pictures show the generated clusters of the page's tests.
 import type { Page } from 'playwright-core'
-import { answerRequest } from '../src/apps/cli/lab/requests.ts'
-import { serveRequests, startLab } from '../src/lab/index.ts'
-import { go, launchBrowser, openConsole, openPage } from '../test/framework/console/browser.ts'
-import { type GeneratedCluster, LARGE, SMALL } from '../test/framework/console/generated-cluster.ts'
-import { serveGenerated } from '../test/framework/console/generated-console.ts'
-import { serveDemo } from '../test/framework/lab/harness.ts'
+import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
+import { serveRequests, startLab } from '../../src/lab/index.ts'
+import { go, launchBrowser, openConsole, openPage } from '../../test/framework/console/browser.ts'
+import { type GeneratedCluster, LARGE, SMALL } from '../../test/framework/console/generated-cluster.ts'
+import { serveGenerated } from '../../test/framework/console/generated-console.ts'
+import { serveDemo } from '../../test/framework/lab/harness.ts'
 
 /** Sharp on a dense screen. */
 const SCREEN = { viewport: { width: 1440, height: 830 }, deviceScaleFactor: 1.5 }

@@ -5,9 +5,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseAllDocuments, stringify } from 'yaml'
-import { PATH } from '../test/framework/programs.ts'
-import { filesOfChart } from './manifests/files.ts'
-import { chartWithVersion, VERSION, withImages } from './manifests/version.ts'
+import { PATH } from '../../test/framework/programs.ts'
+import { filesOfChart } from '../manifests/files.ts'
+import { chartWithVersion, VERSION, withImages } from '../manifests/version.ts'
 
 /** Names of files, most of them upstream's, and the folder that each is made of. */
 const ALL_IN_ONE = {
@@ -32,9 +32,9 @@ function isSame(one: string, other: string): boolean {
   return isDeepStrictEqual(left, right)
 }
 
-const pathOf = (file: string) => join(import.meta.dirname, '../deploy', file)
+const pathOf = (file: string) => join(import.meta.dirname, '../../deploy', file)
 const read = (file: string) => (existsSync(pathOf(file)) ? readFileSync(pathOf(file), 'utf8') : '')
-const note = (source: string) => `# Written by tools/generate-manifests.ts from deploy/${source}; change it there.\n`
+const note = (source: string) => `# Written by tools/generate/manifests.ts from deploy/${source}; change it there.\n`
 
 function update(file: string, wanted: string, isUpToDate = read(file) === wanted): void {
   if (isUpToDate) return

@@ -1,10 +1,10 @@
 // Writes docs/reference from the code. With --check it writes nothing and fails where a page differs.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { annotationsPage } from './reference/annotations.ts'
-import { flagsPage } from './reference/flags.ts'
-import { metricsPage } from './reference/metrics.ts'
-import { problemsPage } from './reference/problems.ts'
-import { resourcesPage } from './reference/resources.ts'
+import { annotationsPage } from '../reference/annotations.ts'
+import { flagsPage } from '../reference/flags.ts'
+import { metricsPage } from '../reference/metrics.ts'
+import { problemsPage } from '../reference/problems.ts'
+import { resourcesPage } from '../reference/resources.ts'
 
 const PAGES = [
   ['resources.md', 'the schemas in src/api', resourcesPage],
@@ -14,10 +14,10 @@ const PAGES = [
   ['problems.md', 'src/inspect/diagnose/problems/table.ts', problemsPage],
 ] as const
 
-const folder = new URL('../docs/reference/', import.meta.url)
+const folder = new URL('../../docs/reference/', import.meta.url)
 for (const [name, source, blocks] of PAGES) {
   const file = new URL(name, folder)
-  const notice = `<!-- Written by tools/generate-reference.ts from ${source}; change it there. -->`
+  const notice = `<!-- Written by tools/generate/reference.ts from ${source}; change it there. -->`
   const text = `${[notice, ...blocks()].join('\n\n')}\n`
   if (existsSync(file) && readFileSync(file, 'utf8') === text) continue
   if (process.argv.includes('--check')) {

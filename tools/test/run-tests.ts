@@ -6,9 +6,9 @@ import { join, relative, resolve } from 'node:path'
 import { finished } from 'node:stream/promises'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
+import { groupTests } from './groups.ts'
+import { appendReport, countsOf, notTested, type Skipped } from './report.ts'
 import { SUITES } from './suites.ts'
-import { groupTests } from './test-groups.ts'
-import { appendReport, countsOf, notTested, type Skipped } from './test-report.ts'
 
 /** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
 const CONCURRENCY = { long: 3, other: 2 }

@@ -5,8 +5,8 @@
  */
 import { relative, resolve } from 'node:path'
 import type { BuildOptions, Plugin } from 'esbuild'
-import { buildPage } from '../src/apps/console/page-files.ts'
-import { readFlavours } from '../src/apps/operator/flavours.ts'
+import { buildPage } from '../../src/apps/console/page-files.ts'
+import { readFlavours } from '../../src/apps/operator/flavours.ts'
 import { buildInfo } from './build-info.ts'
 
 /** Programs by the name of their file. The threads of a daemon lie beside it. */
