@@ -1,6 +1,6 @@
 /**
  * Every annotation, label and condition under metallb.io. docs/reference/annotations.md is generated from here, and
- * test/contract/reference.test.ts compares keys and ranges with the code that reads them.
+ * test/contract/repository/reference.test.ts compares keys and ranges with the code that reads them.
  */
 
 export interface Annotation {

@@ -139,7 +139,7 @@ describe('the Pods', () => {
 
   test("with upstream's Roles a Service is announced, and the logs name the missing permissions", async () => {
     await kubectl('scale', 'deployment/controller', '--replicas=1')
-    await shell('kubectl apply -f test/contract/upstream-rbac.yaml')
+    await shell('kubectl apply -f test/contract/deploy/upstream-rbac.yaml')
     await kubectl('delete', 'pods', '--all')
     await apply(serviceYaml('second', 'web'))
     await reach((await addressesOf('second'))[0]!)

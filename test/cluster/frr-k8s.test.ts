@@ -271,7 +271,7 @@ describe('frr-k8s mode', () => {
   })
 
   test("with the Roles of upstream's manifests it works too, without knowing how the sessions are", async () => {
-    await shell('kubectl apply -f test/contract/upstream-rbac.yaml')
+    await shell('kubectl apply -f test/contract/deploy/upstream-rbac.yaml')
     const verbs = ['get', 'list', 'watch', 'create', 'update', 'delete']
     // In those for frr-k8s mode.
     const value = { apiGroups: ['frrk8s.metallb.io'], resources: ['frrconfigurations'], verbs }

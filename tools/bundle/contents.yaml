@@ -1,4 +1,4 @@
-# The folders under src/ of which each bundle contains code. test/contract/bundles.test.ts compares them with the build.
+# The folders under src/ of which each bundle contains code. test/contract/repository/bundles.test.ts compares them with the build.
 # A folder that is new in a daemon costs memory on every node: add it here only if the daemon needs it.
 metallb:
   - apps

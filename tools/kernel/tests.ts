@@ -2,7 +2,7 @@
 
 /** Emulation is slow, so of each file only the tests with one of these words in their name run. */
 export const KERNEL_TESTS: Readonly<Record<string, readonly string[]>> = {
-  'test/contract/stream-adjust.test.ts': ['TCP-AO'],
+  'test/contract/adapters/stream-adjust.test.ts': ['TCP-AO'],
   'test/interop/bgp-tcp-ao.test.ts': ['TCP-AO'],
   'test/interop/bgp-transport.test.ts': ['VRF'],
   'test/e2e/stacked-interfaces.test.ts': ['VLAN', 'bond', 'bridge', 'macvlan'],

@@ -45,7 +45,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'operator',
     sources: sources('src/control/operator/**/*.ts'),
-    tests: tests('src/{control,apps}/operator/**/*', 'test/contract/operator!(-helm)'),
+    tests: tests('src/{control,apps}/operator/**/*', 'test/contract/deploy/operator!(-helm)'),
   },
   {
     name: 'probe',

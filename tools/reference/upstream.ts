@@ -1,4 +1,4 @@
-/** The names that upstream has too. test/contract/reference.test.ts checks that none of them is lost. */
+/** The names that upstream has too. test/contract/repository/reference.test.ts checks that none of them is lost. */
 import { code } from './markdown.ts'
 
 const words = (text: string) => text.trim().split(/\s+/)

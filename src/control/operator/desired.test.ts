@@ -1,4 +1,4 @@
-/** What each setting changes. test/contract/operator.test.ts compares the result with the real manifests. */
+/** What each setting changes. test/contract/deploy/operator.test.ts compares the result with the real manifests. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import jsonPatch from 'fast-json-patch'

@@ -1,0 +1,141 @@
+/** What `npm run deploy` decides before it changes anything. test/cluster/deploy*.test.ts run the command. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
+import { checkCluster, type Facts, refuseOtherInstallation } from '../../../tools/deploy/checks.ts'
+import type { Node } from '../../../tools/deploy/cluster.ts'
+import { defaultArgs, type Values } from '../../../tools/deploy/helm.ts'
+import { releaseAt } from '../../../tools/deploy/installed.ts'
+import { parseOptions } from '../../../tools/deploy/options.ts'
+import { exec, shellLine } from '../../../tools/deploy/programs.ts'
+import { pullSecretArgs, pullSecretFor } from '../../../tools/deploy/pull-secret.ts'
+
+function nodesWith({ labels = {}, spec = {}, info = {}, ready = 'True' }): Node[] {
+  return [1, 2, 3].map(number => ({
+    kind: 'Node',
+    apiVersion: 'v1',
+    metadata: { name: `node${number}`, labels },
+    spec,
+    status: {
+      addresses: [{ type: 'InternalIP', address: `192.168.1.${number}` }],
+      conditions: [{ type: 'Ready', status: ready }],
+      nodeInfo: { architecture: 'arm64', osImage: 'Debian', containerRuntimeVersion: 'containerd://2.1.4', ...info },
+    },
+  }))
+}
+
+function withRange(range: string) {
+  const common = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'default' } }
+  const pool = { ...common, kind: 'IPAddressPool', spec: { addresses: [range] } }
+  return { values: { addresses: [range] }, configuration: [pool, { ...common, kind: 'L2Advertisement' }] }
+}
+
+const HEALTHY: Facts = {
+  ...withRange('192.168.1.240-192.168.1.250'),
+  nodes: nodesWith({}),
+  pods: [],
+  services: [],
+  kubeProxy: { mode: '' },
+  registry: undefined,
+}
+
+const served = (annotations = {}) => [
+  { metadata: { name: 'web', annotations }, status: { loadBalancer: { ingress: [{ ip: '192.168.1.9' }] } } },
+]
+const SERVICE_LB = [{ metadata: { name: 'svclb-traefik-1' } }]
+const EXCLUDED = nodesWith({ labels: { [EXCLUDE_LABEL]: '' } })
+const TALOS = nodesWith({ info: { osImage: 'Talos (v1.11.0)' } })
+const NOTHING = /^$/
+
+const CASES: Record<string, [Partial<Facts>, RegExp]> = {
+  'a healthy cluster': [{}, NOTHING],
+  "k3s' load balancer": [{ pods: SERVICE_LB }, /^error: another load balancer/],
+  'a class beside it': [{ pods: SERVICE_LB, values: { loadBalancerClass: 'lb' } }, NOTHING],
+  'an address of another load balancer': [{ services: served() }, /^warning: Service .*web has an address/],
+  'an address of MetalLB': [{ services: served({ 'metallb.io/ip-allocated-from-pool': 'lan' }) }, NOTHING],
+  'the exclude label on all nodes': [{ nodes: EXCLUDED }, /^error: all nodes have the label/],
+  'the exclude label on some': [{ nodes: EXCLUDED.with(0, HEALTHY.nodes[0]!) }, NOTHING],
+  'an ignored exclude label': [{ nodes: EXCLUDED, values: { speaker: { ignoreExcludeLB: true } } }, NOTHING],
+  taints: [{ nodes: nodesWith({ spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } }) }, /^error: .* taint/],
+  'a dead node': [{ nodes: nodesWith({ ready: 'Unknown' }) }, /^error: node1 is not ready/],
+  'another architecture': [{ nodes: nodesWith({ info: { architecture: 'arm' } }) }, /^error: node1 is arm,/],
+  Talos: [{ nodes: TALOS }, /^error: .*add --registry/],
+  'Talos with a registry': [{ nodes: TALOS, registry: 'example.com' }, NOTHING],
+  'CRI-O': [{ nodes: nodesWith({ info: { containerRuntimeVersion: 'cri-o://1.34' } }) }, /^error: .*add --registry/],
+  IPVS: [{ kubeProxy: { mode: 'ipvs' } }, /error: .* without strictARP/],
+  'IPVS with strict ARP': [{ kubeProxy: { mode: 'ipvs', ipvs: { strictARP: true } } }, /^note: keeping conn.*$/],
+  "a node's address": [withRange('192.168.1.3-192.168.1.9'), /^warning: .*192.168.1.3 \(node node3\)/],
+  'another network': [withRange('192.168.2.1-192.168.2.9'), /^warning: .* network \(192.168.1.0\/24\)/],
+  'no pool': [{ values: {}, configuration: [] }, /^warning: .*add --addresses/],
+}
+
+for (const [name, [facts, expected]] of Object.entries(CASES))
+  test(`the checks before a deployment: ${name}`, () => {
+    const findings = checkCluster({ ...HEALTHY, ...facts })
+    assert.match(findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n'), expected)
+  })
+
+test('it upgrades only its own installation', () => {
+  const withPod = (app: string) => ({
+    ...HEALTHY,
+    pods: [{ metadata: { name: 'one', labels: { app, component: 'controller' } } }],
+  })
+  assert.throws(() => refuseOtherInstallation(withPod('metallb'), undefined), /Pod .*install\.md/)
+  assert.throws(() => refuseOtherInstallation(HEALTHY, { values: {}, images: undefined }), /Helm release/)
+  refuseOtherInstallation(withPod('ingress'), undefined)
+  refuseOtherInstallation(withPod('metallb'), { values: {}, images: { registry: undefined, tag: 'any' } })
+})
+
+test('a release stays its own without its values, but not with other images or another chart', async () => {
+  const tag = '0.3.0-deploy.0123abc'
+  const own = { controller: { image: { repository: 'example.com/controller', tag } } }
+  const after = (values: Values, chart = 'metallb-0.3.0') => {
+    const current = { revision: 2, status: 'deployed', chart }
+    const history = [{ revision: 1, status: 'superseded', chart: 'metallb-0.3.0' }, current]
+    return releaseAt(current, history, async revision => (revision === 1 ? own : values))
+  }
+  const images = { registry: 'example.com', tag }
+  assert.deepEqual(await after(own), { values: own, images })
+  assert.deepEqual(await after({}), { values: {}, images, droppedRevision: 1 })
+  assert.equal((await after({ controller: { image: { repository: 'example.org/mine' } } })).images, undefined)
+  assert.equal((await after({}, 'metallb-0.15.2')).images, undefined)
+})
+
+test("its own values do not replace the user's", () => {
+  assert.deepEqual(
+    defaultArgs({ highAvailability: false, frrk8s: { enabled: true }, controller: { replicas: 2 } }, 1),
+    [],
+  )
+  const [, secrets] = pullSecretArgs({ imagePullSecrets: [{ name: 'mine' }] })
+  assert.equal(secrets, 'imagePullSecrets[0].name=mine,imagePullSecrets[1].name=metallb-registry')
+})
+
+test('options become arguments for Helm, which a shell reads back from the printed line', async () => {
+  const { valueArgs } = parseOptions(['-f', "it's.yaml", '--addresses', '192.0.2.0/28,2001:db8::/120'], '/home')
+  const words = await exec(['bash', '-c', shellLine(['echo', ...valueArgs])])
+  assert.equal(words, "--values /home/it's.yaml --set addresses={192.0.2.0/28,2001:db8::/120}\n")
+  assert.throws(() => parseOptions(['--addresses', '192.0.2.9-20'], '/'), /--addresses 192.0.2.9-20: /)
+  await assert.rejects(exec(['no-such-program']), /ENOENT/)
+})
+
+test('a pull secret has the login of one registry, from a file or a credential helper', async t => {
+  const dir = mkdtempSync(join(tmpdir(), 'login-'))
+  const { PATH } = process.env
+  process.env.PATH = `${dir}:${PATH}`
+  t.after(() => {
+    process.env.PATH = PATH
+    rmSync(dir, { recursive: true })
+  })
+  const helper = `#!/bin/sh\nprintf '{"Username": "me", "Secret": "%s"}' "$(cat)"`
+  writeFileSync(join(dir, 'docker-credential-test'), helper, { mode: 0o755 })
+  const file = join(dir, 'config.json')
+  writeFileSync(file, JSON.stringify({ auths: { one: { auth: btoa('me:one') }, two: {} }, credsStore: 'test' }))
+  for (const host of ['one', 'two']) {
+    const config = JSON.stringify({ auths: { [host]: { auth: btoa(`me:${host}`) } } })
+    assert.partialDeepStrictEqual(await pullSecretFor(host, [file]), { data: { '.dockerconfigjson': btoa(config) } })
+  }
+  await assert.rejects(pullSecretFor('three', [file]), /no login for three/)
+})

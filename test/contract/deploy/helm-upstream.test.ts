@@ -1,0 +1,119 @@
+/** What works with upstream's chart and manifests works with ours. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { describe, test } from 'node:test'
+import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from '../../framework/deploy/helm.ts'
+import { containerOf, type Manifest, parseManifests } from '../../framework/deploy/manifests.ts'
+import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
+
+const NATIVE = { frrk8s: { enabled: false }, crds: { enabled: false } }
+const FRR = merged(NATIVE, valueAt('speaker.frr.enabled', true))
+const SPEAKER = 'DaemonSet metallb-speaker spec.template.spec'
+
+async function assertLines(values: Values, wanted: readonly string[]): Promise<void> {
+  const lines = linesOf(await render(values))
+  assert.deepEqual(
+    wanted.filter(line => !lines.has(line)),
+    [],
+  )
+}
+
+describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2 }, () => {
+  test('without speakers the controller may still read its Pod and the configuration', () =>
+    assertLines(merged(NATIVE, valueAt('speaker.enabled', false)), [
+      'Role metallb-pod-lister rules[].resources[]: pods',
+      'Role metallb-pod-lister rules[].resources[]: ipaddresspools',
+      'RoleBinding metallb-pod-lister subjects[metallb-controller].name: metallb-controller',
+    ]))
+
+  test('null for the strategy, the log levels and the webhook mode means the default', async () => {
+    const nulls = { controller: { strategy: null, logLevel: null, webhookMode: null }, speaker: { logLevel: null } }
+    const all = merged(NATIVE, { networkpolicies: { enabled: true }, returnPath: { enabled: true } })
+    assert.deepEqual(await render(merged(all, nulls)), await render(all))
+  })
+
+  test('a speaker that is not root may read the excluded interfaces', () =>
+    assertLines(NATIVE, [`${SPEAKER}.volumes[metallb-excludel2].configMap.defaultMode: ${0o444}`]))
+
+  test('FRR starts as by default without the values that --reuse-values from the chart 0.1.0 lacks', async () => {
+    const nulls = valueAt('speaker.frr', { tiniPath: null, dockerStartPath: null, securityContext: null })
+    assert.deepEqual(await render(merged(FRR, nulls)), await render(FRR))
+  })
+
+  test('in FRR mode the TLS values reach frr-metrics', async () => {
+    const objects = await render({ ...FRR, tls: { minVersion: 'VersionTLS12', speakerMetricsTLSSecret: 'own' } })
+    assert.partialDeepStrictEqual(containerOf(objects, 'metallb-speaker', 'frr-metrics'), {
+      args: [
+        '--tls-min-version=VersionTLS12',
+        '--tls-cert-file=/etc/metrics/tls.crt',
+        '--tls-private-key-file=/etc/metrics/tls.key',
+      ],
+      volumeMounts: [{ name: 'metrics-certs', mountPath: '/etc/metrics' }],
+    })
+  })
+
+  test('the startup probe of the speaker has the port and the timeout of its liveness probe', () =>
+    assertLines(valueAt('speaker.livenessProbe', { port: 17000, timeoutSeconds: 7 }), [
+      `${SPEAKER}.containers[speaker].startupProbe.httpGet.port: 17000`,
+      `${SPEAKER}.containers[speaker].startupProbe.timeoutSeconds: 7`,
+      `${SPEAKER}.containers[speaker].startupProbe.failureThreshold: 30`,
+    ]))
+
+  test('in FRR mode FRR has the timing of the liveness probe, and no container may write its root', () =>
+    assertLines(merged(FRR, valueAt('speaker.livenessProbe', { initialDelaySeconds: 77, timeoutSeconds: 7 })), [
+      `${SPEAKER}.containers[frr].livenessProbe.initialDelaySeconds: 77`,
+      `${SPEAKER}.containers[frr].livenessProbe.timeoutSeconds: 7`,
+      ...['speaker', 'frr', 'reloader', 'frr-metrics'].flatMap(name => [
+        `${SPEAKER}.containers[${name}].securityContext.readOnlyRootFilesystem: true`,
+        `${SPEAKER}.containers[${name}].securityContext.allowPrivilegeEscalation: false`,
+      ]),
+    ]))
+
+  test("upstream's alerts have the annotation `message`", async () => {
+    const objects = await render(merged(NATIVE, valueAt('prometheus.prometheusRule.enabled', true)))
+    const { spec } = objects.find(({ kind }) => kind === 'PrometheusRule')!
+    const { rules } = (spec as { groups: [{ rules: { alert: string; annotations: Values }[] }] }).groups[0]
+    const upstream = rules.filter(({ alert }) => /StaleConfig|ConfigNotLoaded|AddressPool|BGPSessionDown/.test(alert))
+    assert.equal(upstream.length, 7)
+    for (const { alert, annotations } of upstream) assert.ok(annotations.message, alert)
+  })
+
+  test('a value whose name is nearly a real one gets a note, and no other', async () => {
+    const values = { 'frr-k8s': { enabled: false }, speaker: { loglevel: 'debug', labels: { logLevel: 'a' } } }
+    const { stdout, stderr } = await helm(['install', 'metallb', CHART, '--dry-run=client', '--values', '-'], values)
+    assert.deepEqual(
+      stdout.match(/^The value .*/gm),
+      [
+        'The value frr-k8s.enabled has no effect. Did you mean frrk8s.enabled?',
+        'The value speaker.loglevel has no effect. Did you mean speaker.logLevel?',
+      ],
+      stderr,
+    )
+  })
+
+  test('helm template has the notes as comments, also for a value at the wrong level', async () => {
+    const values = { enabled: true, controller: { loadBalancerClass: 'a' }, frr: { enable: true } }
+    const { stdout, stderr } = await helm(['template', 'metallb', CHART, '--values', '-'], values)
+    assert.deepEqual(
+      stdout.match(/^# The value .*/gm),
+      [
+        '# The value controller.loadBalancerClass has no effect. Did you mean loadBalancerClass?',
+        '# The value frr.enable has no effect. Did you mean speaker.frr.enabled?',
+      ],
+      stderr,
+    )
+  })
+})
+
+// test/cluster/helm-switch.ts shows the same for the chart.
+test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces none", needsUpstream(), () => {
+  const templatesIn = (text: string) => {
+    const isFrrK8s = ({ metadata, spec }: Manifest) => metadata.name.startsWith('frr-k8s') && spec?.template
+    return parseManifests(text)
+      .filter(isFrrK8s)
+      .map(({ spec }) => spec!.template)
+  }
+  const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
+  assert.equal(ours.length, 2)
+  assert.deepEqual(ours, templatesIn(readUpstream('metallb-frr-k8s.yaml')))
+})

@@ -1,0 +1,33 @@
+/** The images against the programs that they start. Whether these run there, test/cluster/containers.test.ts shows. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { readImages } from '../../../tools/image/dockerfile.ts'
+
+const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'))
+
+test('the images start what upstream has at the same path, the controller not as root', () => {
+  const labels = { METALLB_BUILD_VERSION: 'v1', METALLB_BUILD_COMMIT: 'abc' }
+  const images = readImages(labels)
+  assert.deepEqual(
+    [...images].map(([name, { Entrypoint, User }]) => [name, Entrypoint, User]),
+    [
+      ['controller', ['/controller'], '65534'],
+      ['configmaptocrs', ['/configmaptocrs'], undefined],
+      ['speaker', ['/speaker'], undefined],
+    ],
+  )
+  for (const [name, { Labels }] of images) {
+    assert.equal(Labels['org.opencontainers.image.title'], `MetalLB ${name}`)
+    assert.equal(Labels['org.opencontainers.image.version'], 'v1')
+    assert.equal(Labels['org.opencontainers.image.revision'], 'abc')
+  }
+})
+
+test('the images have the Node and the native library that the tests run with', () => {
+  const { devDependencies, optionalDependencies } = read('package.json')
+  const wanted = read('deploy/image/runtime/package.json').optionalDependencies
+  for (const [name, version] of Object.entries(wanted))
+    assert.equal(version, name.startsWith('node-') ? devDependencies.node : optionalDependencies[name], name)
+  assert.equal(devDependencies.koffi, optionalDependencies['@koromix/koffi-linux-x64'])
+})

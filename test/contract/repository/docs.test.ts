@@ -1,0 +1,195 @@
+/** Compares the README and the pages under docs/ with the code: examples are run, tables are compared. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { after, test } from 'node:test'
+import { programFile } from '../../../src/lab/programs.ts'
+import { linkedFiles } from '../../../tools/site/links.ts'
+import { filesOfSite } from '../../../tools/site/pages.ts'
+import { sidebarOf } from '../../../tools/site/sidebar.ts'
+
+const PAGES = globSync(['*.md', '{docs,examples}/**/*.md'])
+const METALLBCTL = programFile('metallbctl')
+
+const directory = mkdtempSync(join(tmpdir(), 'docs-'))
+after(() => rmSync(directory, { recursive: true }))
+
+for (const [guide, count] of Object.entries({ 'first-steps': 3, troubleshooting: 1 })) {
+  const page = readFileSync(`docs/guide/${guide}.md`, 'utf8')
+  const folder = join(directory, guide)
+  mkdirSync(folder)
+  for (const [, name, text] of page.matchAll(/```yaml file=(\S+)\n(.*?)```/gs))
+    writeFileSync(join(folder, name!), text!)
+
+  const examples = [...page.matchAll(/```console\n\$ metallbctl (.*?)\n(.*?)```/gs)]
+  test(`${guide}.md has examples`, () => assert.equal(examples.length, count))
+  for (const [, command, output] of examples)
+    test(`metallbctl ${command}`, () => {
+      const { stdout, stderr } = metallbctl(command!.split(' '), folder)
+      assert.deepEqual([stderr, stdout], ['', output])
+    })
+}
+
+test('the Services of first-steps.md get the addresses that it says', () => {
+  const { stdout } = metallbctl(['plan', '-f', 'first-steps', '-o', 'json'])
+  const services: { name: string; addresses: string[] }[] = JSON.parse(stdout).services
+  assert.deepEqual(
+    services.map(({ name, addresses }) => `${name} ${addresses}`),
+    ['dns 192.0.2.250', 'shop 203.0.113.8', 'web 192.0.2.200'],
+  )
+})
+
+test('the metallbctl commands in shell examples exist', () => {
+  const { stdout } = metallbctl(['help'])
+  const { stderr } = metallbctl(['lab', 'help'])
+  const verbs = new Set([...`${stdout}\n${stderr}`.matchAll(/^ {2}([a-z]+) /gm)].map(([, verb]) => verb))
+  const used = PAGES.flatMap(page => [...codeOf(page).matchAll(/^(?:npx )?metallbctl (?:lab )?([a-z]+)/gm)])
+  assert.ok(used.length > 5)
+  for (const [line, verb] of used) assert.ok(verbs.has(verb), line)
+})
+
+test('the npm scripts named in pages exist', () => {
+  const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'))
+  const used = PAGES.flatMap(page => [...readFileSync(page, 'utf8').matchAll(/npm run ([a-z:]+)/g)])
+  assert.ok(used.length > 3)
+  for (const [line, script] of used) assert.ok(Object.hasOwn(scripts, script!), line)
+})
+
+test('`kubectl apply -k deploy`, as in the installation guide, applies every manifest', () => {
+  assert.match(readFileSync('docs/guide/install.md', 'utf8'), /kubectl apply -k deploy\s/)
+  const listed = (folder: string) =>
+    readFileSync(`deploy/${folder}/kustomization.yaml`, 'utf8').match(/(?<=^ {2}- ).*/gm)
+  assert.deepEqual(listed('.'), ['native'])
+  assert.deepEqual(listed('native'), ['../crds', '../manifests'])
+  for (const folder of ['crds', 'manifests']) {
+    const present = globSync('*.yaml', { cwd: `deploy/${folder}`, exclude: ['kustomization.yaml'] })
+    assert.deepEqual(listed(folder)?.sort(), present.sort())
+  }
+})
+
+test('links lead to files and headings that exist', () => {
+  const links = [...PAGES, ...globSync('{src,test}/**/README.md')].flatMap(linkedFiles)
+  assert.ok(links.length > 500)
+})
+
+test('a link to a missing file or heading is an error', () => {
+  const page = join(directory, 'page.md')
+  writeFileSync(page, '[text](gone.md)')
+  assert.throws(() => linkedFiles(page), /gone.md does not exist/)
+  writeFileSync(page, '# `--flag=3s`\n[text](#--flag3s) [text](#comment)\n```sh\n# comment\n```')
+  assert.throws(() => linkedFiles(page), /has no heading #comment/)
+})
+
+test('every dependency is explained in docs/decisions', () => {
+  const text = globSync('docs/decisions/*.md')
+    .map(page => readFileSync(page, 'utf8'))
+    .join('\n')
+  // Many names are ordinary words or parts of them, so only code, bold text and the column "chosen" count.
+  const marked = [...text.matchAll(/(`|\*\*)([^`*\s]+)\1/g)].map(([, , name]) => name!.toLowerCase())
+  const rows = readFileSync('docs/decisions/libraries.md', 'utf8').matchAll(/^\|[^|]*\|([^|]*)\|/gm)
+  const explained = new Set([...marked, ...[...rows].flatMap(([, chosen]) => chosen!.split(/[\s,]+/))])
+  const packages = globSync(['package.json', 'tools/*/package.json']).flatMap(file => {
+    const { dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8'))
+    return Object.keys({ ...dependencies, ...devDependencies }).map(name => name.replace('@types/', ''))
+  })
+  assert.deepEqual(
+    packages.filter(name => !explained.has(name)),
+    [],
+  )
+})
+
+test('links lead from the README to every page, so that the site has it', () => {
+  const files = filesOfSite()
+  for (const page of PAGES) assert.ok(files.has(page), page)
+})
+
+test("the manual's index puts every page into the site's sidebar", () => {
+  const sidebar = JSON.stringify(sidebarOf(readFileSync('docs/README.md', 'utf8')))
+  for (const page of globSync('docs/{concepts,guide,reference}/*.md')) assert.ok(sidebar.includes(`"/${page}"`), page)
+})
+
+test('the files named in ARCHITECTURE exist', () => {
+  const files = [...readFileSync('docs/ARCHITECTURE.md', 'utf8').matchAll(/`([\w./-]+\.ts)`/g)].map(([, file]) => file!)
+  assert.ok(files.length > 20)
+  let folder = ''
+  for (const file of files.filter(name => name !== 'index.ts')) {
+    if (file.includes('/')) folder = dirname(file)
+    // A name without a folder is in the folder of the previous file.
+    const path = file.includes('/') ? file : join(folder, file)
+    assert.ok(existsSync(path), path)
+  }
+})
+
+test('ARCHITECTURE lists exactly the folders of the sources', () => {
+  const map = readFileSync('docs/ARCHITECTURE.md', 'utf8')
+  const listed = [...map.matchAll(/^\| `(src\/[a-z/]+)` \| (.*) \|$/gm)].flatMap(([, folder, parts]) =>
+    (parts!.replace(/\([^)]*\)/g, '').match(/(?<=`)[a-z0-9-]+(?=`)/g) ?? []).map(part => `${folder}/${part}`),
+  )
+  const present = new Set(globSync(['src/*/*/', 'src/control/{controller,speaker,shared}/*/']))
+  assert.deepEqual(listed.sort(), [...present].sort())
+})
+
+/** The tables of COMPATIBILITY by heading, each row as its cells. */
+const compatibility = readFileSync('docs/COMPATIBILITY.md', 'utf8')
+const tables = new Map(compatibility.split(/^## /m).map(section => [section.split('\n', 1)[0]!, rowsOf(section)]))
+const isDone = (row: readonly string[]) => /^(done|ours)/.test(row.at(-1)!)
+
+/** The text of all sources that run in production. */
+const sources = globSync('src/**/*.ts', { exclude: path => /\.test\.ts$|^src.testing/.test(path) })
+  .map(path => readFileSync(path, 'utf8').replaceAll("\\'", "'"))
+  .join('\n')
+
+test('COMPATIBILITY lists every event of the sources', () => {
+  const events = [...tables.get('Kubernetes events')!].flatMap(([cell]) => cell!.match(/(?<=`)[^`]+(?=`)/g) ?? [])
+  const made = /(?:type: '(?:Normal|Warning)', reason: |event\([^()]*?'(?:Normal|Warning)',\s*)'([^']+)'/g
+  const reasons = new Set([...sources.matchAll(made)].map(([, reason]) => reason!))
+  assert.ok(reasons.size > 12, [...reasons].join())
+  for (const reason of reasons) assert.ok(events.includes(reason), reason)
+})
+
+test('the reference explains exactly the events that COMPATIBILITY calls done', () => {
+  const reasonsOf = (rows: string[][]) =>
+    new Set(rows.flatMap(([cell]) => [...cell!.matchAll(/`([^`]+)`/g)].map(([, reason]) => reason)))
+  const explained = rowsOf(readFileSync('docs/reference/events.md', 'utf8'))
+  assert.deepEqual(reasonsOf(explained), reasonsOf(tables.get('Kubernetes events')!.filter(isDone)))
+})
+
+test('the events and log lines that COMPATIBILITY calls done exist in the sources', () => {
+  const rows = ['Kubernetes events', 'Log lines'].flatMap(heading => tables.get(heading)!)
+  const names = rows.filter(isDone).flatMap(([cell]) => [...cell!.matchAll(/`([^`…*]+)`/g)].map(([, name]) => name!))
+  assert.ok(names.length > 60)
+  for (const name of names) assert.ok(isInSources(name), name)
+})
+
+test('the metrics that pages name exist', () => {
+  const reference = readFileSync('docs/reference/metrics.md', 'utf8')
+  const named = PAGES.flatMap(page => readFileSync(page, 'utf8').match(/\bmetallb_[a-z0-9_]+/g) ?? [])
+  assert.ok(named.length > 80)
+  for (const metric of named) assert.ok(reference.includes(`\`${metric}\``), metric)
+})
+
+function metallbctl(args: readonly string[], cwd = directory) {
+  return spawnSync(process.execPath, [METALLBCTL, ...args], { cwd, encoding: 'utf8' })
+}
+
+/** The shell examples of a page. */
+function codeOf(page: string): string {
+  return [...readFileSync(page, 'utf8').matchAll(/```sh\n(.*?)```/gs)].map(([, code]) => code).join('\n')
+}
+
+function rowsOf(section: string): string[][] {
+  const lines = section.split('\n').filter(line => line.startsWith('| ') && !line.startsWith('| ---'))
+  return lines.map(line =>
+    line
+      .split('|')
+      .slice(1, -1)
+      .map(cell => cell.trim()),
+  )
+}
+
+/** Some lines are built at run time, such as `created ARP responder for interface`. */
+function isInSources(name: string): boolean {
+  return name.split(/\b(?:ARP|NDP)\b/).every(piece => sources.includes(piece))
+}
