@@ -5,8 +5,8 @@ export const KERNEL_TESTS: Readonly<Record<string, readonly string[]>> = {
   'test/contract/adapters/stream-adjust.test.ts': ['TCP-AO'],
   'test/interop/bgp-tcp-ao.test.ts': ['TCP-AO'],
   'test/interop/bgp-transport.test.ts': ['VRF'],
-  'test/e2e/stacked-interfaces.test.ts': ['VLAN', 'bond', 'bridge', 'macvlan'],
-  'test/e2e/return-path-kernel.test.ts': ['IPVS'],
+  'test/e2e/layer2/stacked-interfaces.test.ts': ['VLAN', 'bond', 'bridge', 'macvlan'],
+  'test/e2e/node-agent/return-path-kernel.test.ts': ['IPVS'],
   'test/kernel/cgroups.test.ts': ['cgroup v2'],
 }
 

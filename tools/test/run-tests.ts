@@ -13,7 +13,10 @@ import { SUITES } from './suites.ts'
 /** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
 const CONCURRENCY = { long: 3, other: 2 }
 /** These run one after another at the end: they keep all cores busy, replace dist/, or count single packets. */
-const ALONE = globSync(['test/e2e/{heartbeats,lab-command,package.slow,takeover}.test.ts', 'test/interop/bfd*.test.ts'])
+const ALONE = globSync([
+  'test/e2e/**/{heartbeats,lab-command,package.slow,takeover}.test.ts',
+  'test/interop/bfd*.test.ts',
+])
 /** A file that hangs must not take the suite with it. The longest one waits for DHCP leases for about 25 minutes. */
 const FILE_TIMEOUT_MS = 45 * 60_000
 

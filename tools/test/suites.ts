@@ -17,14 +17,14 @@ const simulations = files(
   'src/protocols/{heartbeat/ring,memberlist/simulation}.test.ts',
 )
 /** A Service gets an address, is reached by layer 2 and by BGP, and survives the failure of its node. */
-const mainScenarios = files('test/e2e/{bgp,service}.test.ts')
+const mainScenarios = files('test/e2e/**/{bgp,service}.test.ts')
 const quick = [...mainScenarios, ...unit.filter(file => !withPrograms.includes(file) && !simulations.includes(file))]
 /** These take long, and test options and tools that a change elsewhere seldom breaks. */
 const extended = files(
   'test/interop/{bfd,bfd-echo,frr-mode}.test.ts',
   'test/interop/bgp-{add-path,listen,llgr,misbehaving}.test.ts',
-  'test/e2e/{explain-outage,image,layer2-options,majority,monitoring,page}.test.ts',
-  'test/e2e/{kubectl,kubectl-configuration,lab,lab-command,lab-guide}.test.ts',
+  'test/e2e/**/{explain-outage,image,layer2-options,majority,monitoring,page}.test.ts',
+  'test/e2e/**/{kubectl,kubectl-configuration,lab,lab-command,lab-guide}.test.ts',
 )
 
 export const SUITES: Readonly<Record<string, readonly string[]>> = {

@@ -1,0 +1,149 @@
+/** Open connections stay with their node while its speaker is absent, behind a router that repeats ARP and NDP. */
+import assert from 'node:assert/strict'
+import { after, before, describe, type TestContext, test } from 'node:test'
+import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../../src/lab/index.ts'
+import { setTable } from '../../framework/faults/network.ts'
+import {
+  addressesOf,
+  podsReady,
+  sendsTo,
+  waitForOwner,
+  waitForSuccessor,
+  whyNoLab,
+} from '../../framework/lab/harness.ts'
+import { noneBreaks, openBehindRouter, repeatResolution } from '../../framework/traffic/connections/index.ts'
+import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
+
+const MANIFEST = [
+  layer2Yaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]),
+  podYaml('web', 'web', 'node1'),
+  serviceYaml('web', 'web', 'ipFamilyPolicy: RequireDualStack'),
+].join('')
+
+describe('open connections', { skip: whyNoLab() ?? false }, () => {
+  let lab: Lab
+  let addresses: string[]
+  let owner: string
+
+  before(async () => {
+    lab = await startLab({ name: 'open-connections' })
+    await lab.apply(MANIFEST)
+    await podsReady(lab, ['web'])
+    addresses = await addressesOf(lab, 'web')
+    owner = await waitForOwner(lab, addresses[0]!)
+  })
+  after(() => lab?.close())
+
+  const ownerIsBack = () => waitFor(async () => (await lab.owner(addresses[0]!)) === owner, `${owner} to answer again`)
+  const interimOwner = () => waitForSuccessor(lab, addresses[0]!, owner)
+  const flushRouter = () =>
+    ip(
+      lab.router.netns,
+      addresses.map(address => `neigh flush to ${address}`),
+    )
+
+  async function open(t: TestContext) {
+    await ownerIsBack()
+    return openBehindRouter(t, lab.plan, addresses)
+  }
+
+  async function routerUses(node: string): Promise<void> {
+    for (const address of addresses)
+      await waitFor(() => sendsTo(lab.router, address, lab.node(node)), `the router to use ${node}`, 30_000)
+  }
+
+  const freeze = () => lab.freeze(`speaker-${owner}`)
+  const restart = () => lab.restartSpeaker(owner)
+  const ABSENCES: [name: string, begin: () => unknown, end: () => Promise<void>][] = [
+    ['frozen', freeze, () => lab.heal()],
+    ['killed', () => process.kill(lab.pid(`speaker-${owner}`)!, 'SIGKILL'), restart],
+    ['stopped', () => lab.stopSpeaker(owner), restart],
+  ]
+  for (const [name, begin, end] of ABSENCES)
+    test(`none breaks while the owner's speaker is ${name}, or when it is back`, async t => {
+      const connections = await open(t)
+      t.after(repeatResolution(lab.plan, addresses, 'flush', 300))
+      await begin()
+      await interimOwner()
+      await flushRouter()
+      await noneBreaks(connections).finally(end)
+      await ownerIsBack()
+      await flushRouter()
+      await noneBreaks(connections)
+    })
+
+  test('behind a switch that drops replies with the MAC of another port, clients get the interim owner', async t => {
+    await open(t)
+    const nft = (input: string) => must([...inside(lab.plan.switch), 'nft', '-f', '-'], { input })
+    const { mac } = lab.node(owner)
+    await nft(`table bridge spoofing {
+      chain forward {
+        type filter hook forward priority 0
+        iifname != ${owner} arp saddr ether ${mac} drop
+        iifname != ${owner} icmpv6 type nd-neighbor-advert @th,208,48 0x${mac.replaceAll(':', '')} drop
+      }
+    }`)
+    t.after(() => nft('delete table bridge spoofing'))
+    freeze()
+    const interim = await interimOwner()
+    await flushRouter()
+    await routerUses(interim)
+    await lab.heal()
+    await routerUses(owner)
+  })
+
+  for (const [name, signal, reason] of [
+    ['hang', 'SIGSTOP', 'hung'],
+    ['are killed', 'SIGKILL', 'stopped'],
+  ] as const)
+    test(`clients move when kubelet and speaker ${name}, on a ready Node whose kernel answers`, async t => {
+      await open(t)
+      for (const program of ['kubelet', 'speaker']) process.kill(lab.pid(`${program}-${owner}`)!, signal)
+      const interim = await interimOwner()
+      await routerUses(interim)
+      await waitFor(() => lab.logs(`speaker-${interim}`).includes(`"reason":"${reason}"`), 'the reason')
+      await lab.kill(owner)
+      await lab.heal()
+      await routerUses(owner)
+    })
+
+  test('none breaks while a speaker is frozen whose heartbeats a firewall has always dropped', async t => {
+    for (const { name } of lab.plan.nodes) await lab.stopSpeaker(name)
+    const node = lab.node(owner)
+    await setTable(node, 'firewall', ['chain output { type filter hook output priority 0; udp dport 7947 drop; }'])
+    t.after(() => setTable(node, 'firewall', []))
+    await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
+    const connections = await open(t)
+    t.after(() => lab.heal())
+    freeze()
+    await interimOwner()
+    await flushRouter()
+    await noneBreaks(connections)
+  })
+
+  test('with --reply-with-previous-mac=false, only a client that asks moves', async t => {
+    const others = lab.plan.nodes.filter(({ name }) => name !== owner)
+    for (const { name } of others) await lab.restartSpeaker(name, { METALLB_REPLY_WITH_PREVIOUS_MAC: 'false' })
+    const connections = await open(t)
+    await lab.stopSpeaker(owner)
+    const interim = await interimOwner()
+    await noneBreaks(connections)
+    await flushRouter()
+    await routerUses(interim)
+    await restart()
+    await routerUses(owner)
+  })
+
+  test('clients move when the node of a frozen speaker dies, and no connection hangs', async t => {
+    const connections = await open(t)
+    freeze()
+    const interim = await interimOwner()
+    await lab.cut(owner)
+    await routerUses(interim)
+    assert.deepEqual(await connections.count(), { alive: 0, broken: 100, hung: 0 })
+  })
+
+  test('no speaker has reported a conflict', () => {
+    for (const { name } of lab.plan.nodes) assert.doesNotMatch(lab.logs(`speaker-${name}`), /addressConflict/)
+  })
+})

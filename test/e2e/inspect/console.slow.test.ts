@@ -1,0 +1,151 @@
+/** `metallbctl ui` in Chromium with a lab behind it: real speakers, faults and a router. */
+import assert from 'node:assert/strict'
+import { after, before, describe, test } from 'node:test'
+import { answerRequest } from '../../../src/apps/cli/lab/requests.ts'
+import { type Lab, run, serveRequests, startLab } from '../../../src/lab/index.ts'
+import {
+  accessibilityFaults,
+  go,
+  layoutFaults,
+  NARROW,
+  type Opened,
+  openConsole,
+  WIDE,
+} from '../../framework/console/browser.ts'
+import { eventually } from '../../framework/eventually.ts'
+import { serveDemo, whyNoLab } from '../../framework/lab/harness.ts'
+import { BGP_GUIDE, birdConfig } from '../../framework/routers/bgp-router.ts'
+import { BIRD, Bird } from '../../framework/routers/bird.ts'
+import { whyNotInstalled } from '../../framework/skip.ts'
+import { poolYaml, serviceYaml } from '../../framework/workloads/index.ts'
+
+describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD) ?? false }, () => {
+  let lab: Lab
+  let opened: Opened
+  let bird: Bird
+  let faults: { close(): void }
+  let address: string
+  const errors: string[] = []
+
+  before(async () => {
+    lab = await startLab({ name: 'console-page', notReadyAfterMs: 1000 })
+    ;({ address } = await serveDemo(lab))
+    faults = await serveRequests(lab.dir, request => answerRequest(lab, request))
+    opened = await openConsole(lab, ['--lab', lab.plan.name], { reducedMotion: 'reduce' })
+    opened.page.on('pageerror', error => void errors.push(error.message))
+  })
+  after(async () => {
+    await opened?.close()
+    faults?.close()
+    await bird?.stop()
+    await lab?.close()
+    assert.deepEqual(errors, [])
+  })
+
+  const open = (place: string) => go(opened.page, place)
+  /** Waits for an element with the text. There may be several: an address has two owners for a moment when it moves. */
+  const see = (selector: string, hasText: string | RegExp) =>
+    opened.page.locator(selector, { hasText }).first().waitFor()
+  const button = (name: string | RegExp) => opened.page.getByRole('button', { name })
+
+  test('a Service appears at the node that answers for it, without a reload', async () => {
+    await see('.node-card', address)
+    await lab.apply(serviceYaml('shop', 'web'))
+    await see('.node-card', 'default/shop')
+    await see('h1', 'No problems')
+    await open('#timeline')
+    await see('tr', /default\/shop.*got 192\.168\.10\.\d+ from pool lan/)
+  })
+
+  test('its path names pool, advertisement, node and endpoints, and the nodes can try it', async () => {
+    const { page } = opened
+    await open('#services/default/web')
+    for (const text of [address, 'L2Advertisement lan', 'clients on the network', /10\.244\.\d\.\d on node\d/])
+      await see('.path', text)
+    // The probes of the nodes time out on a busy machine.
+    await eventually(async () => {
+      await Promise.all([page.waitForResponse(/\/try\?/), button('Try it from the nodes').click()])
+      await page.locator('.path > .pass', { hasText: 'Network' }).waitFor({ timeout: 3000 })
+    })
+  })
+
+  test('the path of the test packets ends at the node whose firewall drops them', async t => {
+    const { page } = opened
+    const owner = await lab.waitFor(() => lab.owner(address), 'an owner')
+    const { netns } = lab.node(owner)
+    const nft = (rules: string) => run(['ip', 'netns', 'exec', netns, 'nft', rules])
+    await nft('table inet wall { chain forward { type filter hook forward priority 0; policy drop; }; }')
+    t.after(() => nft('delete table inet wall'))
+    await eventually(async () => {
+      await Promise.all([page.waitForResponse(/\/try\?/), button('Try it from the nodes').click()])
+      await page.locator('.lost-hop', { hasText: owner }).waitFor({ timeout: 3000 })
+    })
+    for (const viewport of [NARROW, WIDE]) {
+      await page.setViewportSize(viewport)
+      assert.deepEqual([...(await layoutFaults(page)), ...(await accessibilityFaults(page))], [])
+    }
+  })
+
+  test('a button kills its node: it turns red, the lanes show the failover, and the address moves', async () => {
+    const { page } = opened
+    await open('#lab')
+    await page.getByLabel('Service', { exact: true }).selectOption('default/web')
+    await see('.machine', 'the client sends to it')
+    const owner = await lab.waitFor(() => lab.owner(address), 'an owner')
+    await button(`Kill: ${owner}`).click()
+    await see('.machine.fail', new RegExp(`${owner}.*killed`))
+    await button('Go on').waitFor()
+    await see('[aria-live]', new RegExp(`kill ${owner}: .*without an answer is [1-9]`))
+    await see(`.machine:not(:has-text("${owner}"))`, 'the client sends to it')
+    for (const viewport of [NARROW, WIDE]) {
+      await page.setViewportSize(viewport)
+      assert.deepEqual([...(await layoutFaults(page)), ...(await accessibilityFaults(page))], [])
+    }
+    await open('#cluster')
+    await see('.node-card.fail', owner)
+    await see(`.node-card:not(:has-text("${owner}"))`, address)
+    await see('.unseen[aria-live]', /node\d/)
+    await open('#timeline')
+    await see('tr', new RegExp(`${address} moved from|${owner} no longer answers for ${address}`))
+    await open('#lab')
+    await button('Heal everything').click()
+    await see('output', 'healed')
+    await page.locator('.machine.fail').waitFor({ state: 'detached' })
+  })
+
+  test('a change shows who would get another address, and is not applied', async () => {
+    await open('#plan')
+    await opened.page.getByRole('textbox').fill(serviceYaml('web', 'web', 'loadBalancerIP: 192.168.10.240'))
+    await button('Show what would change').click()
+    await see('tr', new RegExp(`default/web.*${address}192.168.10.240`))
+    assert.doesNotMatch((await lab.kubectl(['get', 'service', 'web', '-o', 'yaml'])).stdout, /192\.168\.10\.240/)
+  })
+
+  test('BGP sessions show their prefixes, and why the router closed one', async () => {
+    bird = new Bird({ netns: lab.router.netns, config: birdConfig(lab, { bfd: false }) })
+    await bird.start()
+    const config = BGP_GUIDE.replace(/ {2}(holdTime|bfdProfile).*\n/g, '')
+    await lab.apply(config + serviceYaml('routed', 'web', 'loadBalancerIP: 203.0.113.1'))
+    await open('#bgp')
+    await see('tr:has-text("node2"):has-text("Established") [data-title=Prefixes]', /^1$/)
+    await bird.ask('disable', 'node2')
+    await see('tr:has(.badge.fail)', /node2.*shutdown/i)
+    await open('#timeline')
+    await see('tr', /node2 – tor.*the BGP session is down/)
+    await open('#cluster')
+    await see('.router.fail', /tor.*2 of 3 up/)
+    await see('.routed', '203.0.113.1')
+    await lab.kubectl(['delete', '-n', 'metallb-system', 'bgppeer', 'tor'])
+    await opened.page.locator('.router').waitFor({ state: 'detached' })
+  })
+
+  test('a refused pool shows the reason', async () => {
+    await open('#cluster')
+    // They would refuse it before anybody sees it.
+    await lab.kubectl(['delete', 'validatingwebhookconfiguration', '--all'])
+    await lab.apply(poolYaml('twice', `${address}/32`))
+    await see('.problem', /configuration is not valid.*twice.*overlaps/)
+    await lab.kubectl(['delete', '-n', 'metallb-system', 'ipaddresspool', 'twice'])
+    await see('.part:not(.fail)', /Configuration\s*valid/)
+  })
+})

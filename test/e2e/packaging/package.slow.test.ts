@@ -1,0 +1,110 @@
+/**
+ * The npm package, as people have it: packed, installed in an empty folder, used from another one, by each Node it
+ * supports.
+ */
+import assert from 'node:assert/strict'
+import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { delimiter, dirname, join, resolve } from 'node:path'
+import { after, before, describe, test } from 'node:test'
+import { must, type Output, run, tearDown } from '../../../src/lab/index.ts'
+import { whyNoLab } from '../../framework/lab/harness.ts'
+
+const LAB = 'package'
+/** The oldest one is first: it lacks most. */
+const NODES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries([20, 22].map(major => [major, resolve(`build/nodes/node_modules/node-${major}/bin`)])),
+  24: dirname(process.execPath),
+}
+
+const FILES = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: first, namespace: metallb-system }
+spec: { addresses: [192.0.2.10/32] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: first, namespace: metallb-system }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { type: LoadBalancer, ports: [{ port: 80 }] }
+`
+
+describe('the npm package', { skip: whyNoLab() }, () => {
+  const dir = mkdtempSync('/tmp/metallb-package-')
+  const elsewhere = join(dir, 'elsewhere')
+  const bin = join(dir, 'node_modules/.bin')
+
+  /**
+   * Runs a program in another folder. The PATH has this Node and the package's programs, and like a user's no
+   * /usr/sbin.
+   */
+  const use = (node: string, argv: readonly string[]): Promise<Output> => {
+    const PATH = [NODES[node], bin, '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter)
+    return run(['env', `--chdir=${elsewhere}`, ...argv], { env: { PATH } })
+  }
+
+  before(async () => {
+    mkdirSync(elsewhere)
+    writeFileSync(join(elsewhere, 'first.yaml'), FILES)
+    const older = [20, 22].map(major => `node-${major}@npm:node-linux-${process.arch}@${major}`)
+    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', ...older])
+    await must(['npm', 'pack', '--silent', `--pack-destination=${dir}`])
+    await must(['npm', 'install', '--silent', `--prefix=${dir}`, ...globSync(join(dir, '*.tgz'))])
+  })
+
+  after(async () => {
+    await tearDown(LAB)
+    rmSync(dir, { recursive: true })
+  })
+
+  test('it installs no more than itself and the native library, and nothing that has to be compiled', () => {
+    const packages = globSync(join(dir, 'node_modules/{*,@*/*}/package.json'))
+    assert.deepEqual(packages.map(file => dirname(file).slice(dir.length)).sort(), [
+      `/node_modules/@koromix/koffi-linux-${process.arch}`,
+      '/node_modules/metallb',
+    ])
+    const unwanted = globSync(join(dir, 'node_modules/**/{*.ts,*.map,*.cc,src,test}'))
+    assert.deepEqual(unwanted, [])
+  })
+
+  for (const node of Object.keys(NODES))
+    test(`Node ${node} runs its commands, and a lab with the daemons`, async () => {
+      assert.match((await use(node, ['node', '--version'])).stdout, new RegExp(`^v${node}\\.`))
+      const valid = await use(node, ['metallbctl', 'validate', '-f', 'first.yaml'])
+      assert.deepEqual([valid.code, valid.stderr], [0, ''], valid.stdout)
+      const explained = await use(node, ['kubectl', 'metallb', 'explain', 'service', 'default/web', '-f', 'first.yaml'])
+      assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
+      assert.match((await use(node, ['kubectl_complete-metallb', 'val'])).stdout, /^validate\t/)
+
+      const lab = (verb: string, ...args: string[]) => use(node, ['metallbctl', 'lab', verb, '--name', LAB, ...args])
+      const up = await lab('up', '--nodes', '1')
+      assert.equal(up.code, 0, up.stderr)
+      assert.match((await lab('status')).stdout, /node1 .* speaker pid \d+ +ok$/m)
+      assert.equal((await lab('down')).code, 0)
+    })
+
+  test('the oldest Node installs the last commit globally from git', async () => {
+    const prefix = join(dir, 'global#1') // as a Windows path, this one is no URL
+    const env = { PATH: [NODES[20], process.env.PATH].join(delimiter) }
+    const install = ['npm', 'install', '--global', `--prefix=${prefix}`, '--prefer-offline', `git+file://${resolve()}`]
+    await must(['env', `--chdir=${elsewhere}`, ...install], { env, timeoutMs: 900_000 })
+    const { stdout, stderr } = await use('20', [join(prefix, 'bin/metallbctl'), 'version'])
+    assert.ok(stdout.includes(`(commit ${(await must(['git', 'rev-parse', 'HEAD'])).trim()}`), stdout + stderr)
+    assert.equal(globSync('lib/node_modules/metallb/node_modules/@koromix/*', { cwd: prefix }).length, 1)
+  })
+
+  test('metallbctl is also a single file, which works under any name', async () => {
+    const copy = join(elsewhere, 'kubectl-metallb')
+    await must(['install', 'dist/metallbctl.cjs', copy])
+    const explained = await use('20', [copy, 'explain', 'service', 'default/web', '-f', 'first.yaml'])
+    assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
+    const lab = await use('20', [copy, 'lab', 'up', '--name', LAB])
+    assert.deepEqual(
+      [lab.code, lab.stderr],
+      [1, 'metallbctl lab: the lab needs the npm package or a checkout: one file does not contain it\n'],
+    )
+  })
+})
