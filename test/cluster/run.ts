@@ -108,7 +108,7 @@ async function runOn(cluster: TestCluster): Promise<boolean> {
   if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
   if (cluster.scenarios.includes('ingress')) await setUp('install_traefik; install_gateway_api')
   if (cluster.scenarios.includes('backend-endpoints')) await setUp('install_gateway_api')
-  const files = cluster.scenarios.flatMap(name => globSync(`test/{cluster,faults/cluster}/${name}.test.ts`))
+  const files = cluster.scenarios.flatMap(name => globSync(`test/{cluster,faults/cluster}/**/${name}.test.ts`))
   return runInCluster({
     cluster,
     archives: await buildImages(cluster),

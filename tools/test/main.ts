@@ -28,7 +28,7 @@ function callRunner(runner: Runner, args: readonly string[]): void {
 }
 
 function runFiles(files: readonly string[]): void {
-  const scenario = files.map(file => /test\/cluster\/(.+)\.test\.ts$/.exec(file)?.[1]).find(Boolean)
+  const scenario = files.map(file => /test\/cluster\/(?:.+\/)?(.+)\.test\.ts$/.exec(file)?.[1]).find(Boolean)
   if (scenario !== undefined) refuse(`a scenario needs its cluster: npm run test:cluster -- ${scenario}`)
   const needsLittle = (file: string) => /^(src|test\/simulation)\//.test(file) || SUITES.quick!.includes(file)
   callRunner(files.map(file => relative('.', file)).every(needsLittle) ? RUNNERS.quick : RUNNERS.slow, files)

@@ -1,4 +1,7 @@
-/** Load balancer Services with one unusual field. `test/cluster/files.test.ts` sends each to a real API server. */
+/**
+ * Load balancer Services with one unusual field. `test/cluster/api-server/files.test.ts` sends each to a real API
+ * server.
+ */
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 
 /** `refused` is the field that the API server refuses, or undefined if it accepts the Service. */

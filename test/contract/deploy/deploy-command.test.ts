@@ -1,4 +1,4 @@
-/** What `npm run deploy` decides before it changes anything. test/cluster/deploy*.test.ts run the command. */
+/** What `npm run deploy` decides before it changes anything. test/cluster/install/deploy*.test.ts run the command. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

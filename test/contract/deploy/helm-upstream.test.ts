@@ -105,7 +105,7 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
   })
 })
 
-// test/cluster/helm-switch.ts shows the same for the chart.
+// test/cluster/shared/helm-switch.ts shows the same for the chart.
 test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces none", needsUpstream(), () => {
   const templatesIn = (text: string) => {
     const isFrrK8s = ({ metadata, spec }: Manifest) => metadata.name.startsWith('frr-k8s') && spec?.template

@@ -1,4 +1,7 @@
-/** The images against the programs that they start. Whether these run there, test/cluster/containers.test.ts shows. */
+/**
+ * The images against the programs that they start. Whether these run there, test/cluster/security/containers.test.ts
+ * shows.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'

@@ -227,7 +227,7 @@ test('the additions for fast endpoint removal permit its requests in all namespa
 
 test('BOTH and CODE include every file with API requests', () => {
   const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker, ...REMOVAL)
-  // test/cluster/audit-log.test.ts checks the Roles of the operator and the return path.
+  // test/cluster/security/audit-log.test.ts checks the Roles of the operator and the return path.
   const withRequests = filesOf(
     'src/adapters/**/*.ts',
     'src/control/{controller,shared}/**/*.ts',

@@ -84,7 +84,7 @@ test('a missing program fails the part', async () => {
 })
 
 test('every scenario has a cluster, and every part a name of its own', () => {
-  const scenarios = globSync('test/{cluster,faults/cluster}/*.test.ts').map(file => basename(file, '.test.ts'))
+  const scenarios = globSync('test/{cluster,faults/cluster}/**/*.test.ts').map(file => basename(file, '.test.ts'))
   assert.deepEqual(new Set(CLUSTERS.flatMap(cluster => cluster.scenarios)), new Set(scenarios))
   assert.equal(new Set(PARTS.map(({ name }) => name)).size, PARTS.length)
 })

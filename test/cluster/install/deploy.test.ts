@@ -1,0 +1,101 @@
+/** From a new cluster to a protected address with one command, and without a registry. */
+import assert from 'node:assert/strict'
+import { before, describe, test } from 'node:test'
+import { SERVICE_RANGE } from '../../../src/lab/index.ts'
+import { IMPORT_SELECTOR } from '../../../tools/deploy/import.ts'
+import { VERSION } from '../../../tools/manifests/version.ts'
+import { boundMs } from '../../framework/guarantees/bounds.ts'
+import { addressesOf, apply, client, globalObjects, kubectl, owner, reach } from '../../framework/kubernetes/cluster.ts'
+import { faults } from '../../framework/kubernetes/faults.ts'
+import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
+import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
+import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
+import { NewConnections } from '../../framework/traffic/new-connections.ts'
+import { until } from '../../framework/until.ts'
+import { ECHO_CONTAINER, serviceYaml, webServers, workloadYaml } from '../../framework/workloads/index.ts'
+import {
+  deploy,
+  images,
+  interruptDeploy,
+  mustDeploy,
+  prepareNodes,
+  releaseValues,
+  removeAsGuideSays,
+} from './deploy-command.ts'
+
+const ADDRESSES = ['--addresses', SERVICE_RANGE]
+/** With a dead Pod in use, so many connections in a row do not succeed. */
+const QUIET_MS = 4000
+
+const importPods = () => kubectl('get', 'pods', IMPORT_SELECTOR, '--output=name')
+
+describe('npm run deploy', () => {
+  before(prepareNodes)
+
+  test('it shows the plan, and changes nothing in a dry run or without an answer', async () => {
+    const { code, stdout, stderr } = await deploy(...ADDRESSES, '--dry-run', '--yes')
+    assert.equal(code, 0, stdout + stderr)
+    assert.match(stdout, /^Context: .*host network, NET_ADMIN.*helm upgrade --install/s)
+    assert.match((await deploy(...ADDRESSES)).stderr, /add --yes/)
+    assert.deepEqual(await globalObjects(), [])
+  })
+
+  test('after Ctrl-C it removes its Pod, and says how to go on', async () => {
+    const message = await interruptDeploy(ADDRESSES, importPods)
+    assert.match(message, /interrupted.*the namespace metallb-system.*run the command again/s)
+    assert.equal(await importPods(), '')
+  })
+
+  test('the next run installs, and only its images stay pinned', async t => {
+    const [node, old] = [machine('node3'), 'metallb.invalid/speaker:old']
+    await images(node, 'tag', '--force', BUSYBOX_IMAGE, old)
+    await images(node, 'label', old, 'io.cri-containerd.pinned=pinned')
+    await mustDeploy(t, ...ADDRESSES, '--set', 'controller.logLevel=warn')
+    assert.equal(await importPods(), '')
+    const { tag } = (await releaseValues()).speaker.image
+    const pinned = await images(node, 'list', '--quiet', 'labels."io.cri-containerd.pinned"==pinned,name~=metallb')
+    assert.equal(pinned, `metallb.invalid/controller:${tag}\nmetallb.invalid/speaker:${tag}\n`)
+  })
+
+  test('a Service answers, also when its node is cut off', async t => {
+    await releaseValues() // fails at once if nothing is installed
+    await apply(webServers('web') + serviceYaml('web', 'web'))
+    await kubectl('rollout', 'status', '--namespace=default', 'daemonset/web')
+    const [address = ''] = await addressesOf('web')
+    await reach(address)
+    const fresh = new NewConnections([address])
+    t.after(() => fresh.stop())
+    await until(() => fresh.servedForMs >= QUIET_MS, 'the Service to answer')
+    const dead = await until(() => owner(address), 'an owner')
+    await faults.inject('link-down', dead)
+    const failedAt = Date.now()
+    try {
+      await until(() => fresh.knownUntil > failedAt + QUIET_MS && fresh.servedForMs >= QUIET_MS, 'the failures to end')
+    } finally {
+      await faults.repairAll()
+    }
+    const lostMs = Math.max(0, ...fresh.failures(address, failedAt, Infinity))
+    t.diagnostic(`the last connection failed ${lostMs} ms after ${dead} was cut off`)
+    assert.ok(lostMs <= boundMs('avoided-crash'), `${lostMs} ms`)
+    await onAllMachines(node => node.startDaemons()) // a controller manager exits when it loses its Lease
+  })
+
+  test('an upgrade replaces the Pods, keeps the values and breaks no connection', async t => {
+    const values = await releaseValues()
+    const { repository, tag } = values.speaker.image
+    const containers = [{ ...ECHO_CONTAINER, image: `${repository}:${tag}` }]
+    await apply(workloadYaml('DaemonSet', 'echo', { containers }) + serviceYaml('echo', 'echo'))
+    await kubectl('rollout', 'status', '--namespace=default', 'daemonset/echo')
+    const open = await OpenConnections.open(client, await addressesOf('echo'), 30)
+    t.after(() => open.close())
+    process.env.METALLB_BUILD_VERSION = 'next' // gives the images another tag
+    await mustDeploy(t)
+    await noneBreaks(open)
+    const expected = JSON.stringify(values).replaceAll(tag, tag.replace(VERSION, 'next'))
+    assert.deepEqual(await releaseValues(), JSON.parse(expected))
+    const rollout = 'jsonpath={.status.observedGeneration} {.status.updatedNumberScheduled}'
+    assert.equal(await kubectl('get', 'daemonset/metallb-speaker', '--output', rollout), '2 3')
+  })
+
+  test("the guide's commands remove it", removeAsGuideSays)
+})
