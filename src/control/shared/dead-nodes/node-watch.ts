@@ -16,6 +16,8 @@ const SHUTDOWN_MS = 1500
 const ANSWER_MS = 200
 /** The delay is counted in steps, so that a pause of this node is not taken for the other's silence. */
 const STEP_MS = 100
+/** On a busy node each step is a little late, and counts in full up to this time. */
+const MAX_STEP_MS = 300
 
 export class NodeWatch {
   /** A node that is back within this time is not reported, unless it shuts down. */
@@ -60,7 +62,11 @@ export class NodeWatch {
   #reportAfter(remainingMs: number, node: string, failure: NodeVerdict): void {
     const { clock, membership } = this.#options
     if (remainingMs > 0) {
-      const timer = clock.after(STEP_MS, () => this.#reportAfter(remainingMs - STEP_MS, node, failure))
+      const startMs = clock.monotonic()
+      const timer = clock.after(Math.min(STEP_MS, Math.ceil(remainingMs)), () => {
+        const elapsedMs = Math.min(clock.monotonic() - startMs, MAX_STEP_MS)
+        this.#reportAfter(remainingMs - elapsedMs, node, failure)
+      })
       this.#waiting.set(node, timer)
       return
     }
