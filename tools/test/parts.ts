@@ -87,7 +87,7 @@ const TABLE: readonly Row[] = [
   ['cluster/diagnose', 'release', 27.4, 'cluster --cluster diagnose'],
   ['cluster/values', 'release', 4.8, 'cluster --cluster values'],
   ['cluster/versions', 'release', 12, 'cluster --cluster versions'],
-  ['cluster/second-day', 'release', 11, 'cluster --cluster second-day'],
+  ['cluster/second-day', 'release', 12.5, 'cluster --cluster second-day'],
   ['cluster/upstream', 'release', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'release', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'release', 2.9, 'cluster --cluster rollout'],
