@@ -31,7 +31,7 @@ export function bgpPreference(
   shared: SharedRoute | undefined,
 ): BgpPreference {
   const preferences = preferencesIn(state)
-  const rules = [...preferences.health([admitted]), ...endpointRules(admitted, state)]
+  const rules = [...preferences.bgpHealth([admitted]), ...endpointRules(admitted, state)]
   const drained = drainReason(state.nodes.get(node), state.options)
   if (shared === undefined && !rules.some(rule => rule(node)))
     return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }

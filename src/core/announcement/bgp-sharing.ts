@@ -64,7 +64,7 @@ export class SharedRoutes {
   #choose(group: readonly Sharer[]): Choice {
     const preferences = preferencesIn(this.#state)
     const announceable = group.filter(({ candidates }) => candidates.size > 0)
-    const rules = commonNodeRules(announceable, preferences.health(announceable), preferences)
+    const rules = commonNodeRules(announceable, preferences.bgpHealth(announceable), preferences)
     return choose(candidatesOfAny(announceable), rules)
   }
 

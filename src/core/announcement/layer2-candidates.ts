@@ -54,7 +54,7 @@ export class Layer2Candidates {
     // The node keeps its address even if it is drained or unhealthy: no other owner would stop its kernel's answers.
     const hasAddress =
       this.#nodeAddresses.limitation === undefined ? this.#nodeAddresses.rulesFor(addressesOf(group)) : []
-    const health = this.#preferences.health(group)
+    const health = this.#preferences.layer2Health
     const first = isOldestFirst
       ? [...commonNodeRules(group, [...onNetwork, ...hasAddress, ...health], this.#preferences), ...drain]
       : [...onNetwork, ...hasAddress, ...this.#healthAndDrain(group)]
@@ -104,7 +104,7 @@ export class Layer2Candidates {
   #healthAndDrain(group: readonly Eligibility[]): Rule[] {
     const preferences = this.#preferences
     return [
-      ...preferences.health(group),
+      ...preferences.layer2Health,
       // A terminating endpoint still serves, while a new one may not get traffic yet.
       ...group.flatMap(one => preferences.newEndpoints(one)),
       ...group.flatMap(one => preferences.terminating(one)),

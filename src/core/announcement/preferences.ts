@@ -71,14 +71,21 @@ export class Preferences {
 
   /**
    * `forwarding`, and then against outdated nodes. Kubernetes takes their Pods out of the endpoints, so no other node
-   * announces a Service that has only such Pods. These still run, so the outdated node itself keeps that Service. In
-   * layer 2 it yields if another node answers after all.
+   * announces a Service that has only such Pods. These still run, so the outdated node itself keeps that Service.
    */
-  health(group: readonly Admitted[]): readonly Rule[] {
+  bgpHealth(group: readonly Admitted[]): readonly Rule[] {
     const isOutdated = (node: string | undefined) => this.#outdatedNodes.includes(node)
     const hasNoOtherPod = (one: Admitted) =>
       servingEndpoints(one, this.#state).every(({ nodeName }) => isOutdated(nodeName))
     return isOutdated(this.#state.nodeWithoutApi) && group.some(hasNoOtherPod) ? this.forwarding : this.#health
+  }
+
+  /**
+   * In layer 2 an outdated node never passes itself over, because it would not learn that the others can no longer
+   * announce. It yields for as long as one of them answers.
+   */
+  get layer2Health(): readonly Rule[] {
+    return this.#outdatedNodes.includes(this.#state.nodeWithoutApi) ? this.forwarding : this.#health
   }
 
   /** With policy Local: against nodes whose kube-proxy may not use their new endpoint yet. */

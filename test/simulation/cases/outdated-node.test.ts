@@ -71,3 +71,12 @@ test('the node keeps a Service whose only Pod it has, until another node answers
   place(trial.except(owner)[0]!)
   await trial.within(boundMs('one-owner-outdated'), () => trial.except(owner).includes(trial.owners[0]!))
 })
+
+test('in layer 2 the node answers again when the other nodes lose their Pods', async () => {
+  const { trial, owner, place } = await start()
+  trial.fault('api-unreachable', [owner])
+  await trial.world.run(LONG_MS)
+  assert.ok(trial.except(owner).includes(trial.owners[0]!))
+  place(owner)
+  await trial.expectOwners(boundMs('served'), owner)
+})
