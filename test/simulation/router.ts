@@ -9,9 +9,12 @@ import type { World } from './world.ts'
 
 interface Session {
   readonly stream: Stream
-  readonly routes: Set<string>
+  /** By address: whether the route has the community GRACEFUL_SHUTDOWN. */
+  readonly routes: Map<string, boolean>
   heardMs: number
 }
+
+const GRACEFUL_SHUTDOWN = 0xffff_0000
 
 const textOf = ({ family, network }: Nlri) => formatAddress({ family, value: network })
 
@@ -32,6 +35,13 @@ export class Router {
 
   nextHops(address: string): string[] {
     return this.#world.setup.nodes.filter(node => this.#sessions.get(node)?.routes.has(address))
+  }
+
+  /** Those that get traffic. A route with GRACEFUL_SHUTDOWN is the last resort (RFC 8326 section 4.1). */
+  bestHops(address: string): string[] {
+    const all = this.nextHops(address)
+    const preferred = all.filter(node => !this.#sessions.get(node)!.routes.get(address))
+    return preferred.length > 0 ? preferred : all
   }
 
   /** Ends the sessions whose hold time is over, or all in a reboot. */
@@ -66,7 +76,7 @@ export class Router {
   #receive(node: string, stream: Stream, message: Message): void {
     if (message.kind === 'open') {
       this.#end(node)
-      this.#sessions.set(node, { stream, routes: new Set(), heardMs: 0 })
+      this.#sessions.set(node, { stream, routes: new Map(), heardMs: 0 })
       const identifier = parseAddress(addressOf(this.#machine))!
       stream.write(
         encodeMessage({
@@ -84,6 +94,8 @@ export class Router {
     session.heardMs = this.#world.now
     if (message.kind !== 'update') return
     for (const prefix of message.withdrawn) session.routes.delete(textOf(prefix))
-    for (const prefix of message.nlri) session.routes.add(textOf(prefix))
+    const communities = message.attributes.flatMap(one => (one.kind === 'communities' ? one.values : []))
+    const isLowered = communities.includes(GRACEFUL_SHUTDOWN)
+    for (const prefix of message.nlri) session.routes.set(textOf(prefix), isLowered)
   }
 }

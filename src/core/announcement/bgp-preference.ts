@@ -41,7 +41,8 @@ export function bgpPreference(
   const passedOver = choice.passedOver.get(node)
   // Other objections are only doubts: the node may well serve, and a router without a route delivers nothing.
   const mayServe = passedOver !== undefined && passedOver.code !== 'cannotServeSharer'
-  const isNeeded = mayServe && paths.isLastPath(node, choice.candidates)
+  // Without the API server, a node would not learn that the others have lost their Pods and withdrawn.
+  const isNeeded = mayServe && (passedOver.code === 'apiServerLost' || paths.isLastPath(node, choice.candidates))
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
   const isLeaving =
     passedOver?.code === 'localEndpointsTerminating' &&

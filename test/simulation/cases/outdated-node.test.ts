@@ -28,7 +28,7 @@ for (const [name, options] of Object.entries({ defaults: DEFAULT_OPTIONS, 'high 
 async function start(change: Partial<Setup> = {}) {
   const services = [servicePlan(0, 'arp', 'Cluster'), servicePlan(1, 'bgp', 'Cluster')]
   const trial = await Trial.start(3, { services, bgpNodes: ['node1', 'node2', 'node3'], ...change })
-  const hops = () => trial.router.nextHops(services[1]!.addresses[0]!).toSorted()
+  const hops = () => trial.router.bestHops(services[1]!.addresses[0]!).toSorted()
   const place = (node: string) => {
     for (const { app } of services) trial.controlPlane.place(app, [node])
   }
@@ -72,11 +72,12 @@ test('the node keeps a Service whose only Pod it has, until another node answers
   await trial.within(boundMs('one-owner-outdated'), () => trial.except(owner).includes(trial.owners[0]!))
 })
 
-test('in layer 2 the node answers again when the other nodes lose their Pods', async () => {
-  const { trial, owner, place } = await start()
+test('address and route return to the node when the other nodes lose their Pods', async () => {
+  const { trial, owner, hops, place } = await start()
   trial.fault('api-unreachable', [owner])
   await trial.world.run(LONG_MS)
   assert.ok(trial.except(owner).includes(trial.owners[0]!))
   place(owner)
   await trial.expectOwners(boundMs('served'), owner)
+  await trial.within(boundMs('served'), () => hops().join() === owner)
 })

@@ -69,7 +69,9 @@ export class Client {
     const nodes = isRouted ? this.#cluster.router.nextHops(address) : [...this.#replies.get(address)!].sort()
     this.#recordChange(`announcers ${address}`, { kind: 'announcers', address, nodes })
 
-    const hops = isRouted ? nodes : [this.cache.nodeOf(address)].filter(node => node !== undefined)
+    const hops = isRouted
+      ? this.#cluster.router.bestHops(address)
+      : [this.cache.nodeOf(address)].filter(node => node !== undefined)
     const paths = hops.flatMap(via => this.#pathsThrough(via, service))
     this.#recordChange(`paths ${address}`, { kind: 'paths', address, paths })
     this.#recordChange(`connects ${address}`, { kind: 'connects', address, succeeds: paths.some(({ works }) => works) })
