@@ -18,9 +18,7 @@ export type FlagValues<S extends FlagSpecs> = {
 }
 
 export type ParsedFlags<S extends FlagSpecs> =
-  | { kind: 'run'; flags: FlagValues<S>; rest: string[] }
-  | { kind: 'help' }
-  | { kind: 'error'; message: string }
+  { kind: 'run'; flags: FlagValues<S>; rest: string[] } | { kind: 'help' } | { kind: 'error'; message: string }
 
 type Value = string | number | boolean
 

@@ -93,9 +93,7 @@ export interface KubeApi {
 }
 
 export type Change<T> =
-  | { kind: 'added'; object: T }
-  | { kind: 'updated'; before: T; object: T }
-  | { kind: 'deleted'; object: T }
+  { kind: 'added'; object: T } | { kind: 'updated'; before: T; object: T } | { kind: 'deleted'; object: T }
 
 /** A cache of all objects of a kind, which recovers from every failure. The objects are shared: do not change them. */
 export interface Informer<T extends KubeObject> {

@@ -216,12 +216,7 @@ export const contact = fields({
 export type Contact = TypeOf<typeof contact>
 
 export type SpeakerStateName =
-  | 'Starting'
-  | 'Active'
-  | `Isolated(${'peers' | 'API' | 'address'})`
-  | 'Rejoining'
-  | 'Held'
-  | 'Stopping'
+  'Starting' | 'Active' | `Isolated(${'peers' | 'API' | 'address'})` | 'Rejoining' | 'Held' | 'Stopping'
 
 /** `Interim`: it answers for a node whose speaker is absent. `Yielded`: it is elected, and another answers. */
 export type Layer2Role = 'Standby' | 'Interim' | 'Owner' | 'Yielded'

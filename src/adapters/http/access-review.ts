@@ -55,8 +55,7 @@ export interface AccessReviewOptions {
 
 /** `ok`, or the answer to send instead. */
 export type AccessDecision =
-  | 'ok'
-  | { readonly status: 401 | 403 | 500; readonly text: string; readonly isReviewForbidden?: true }
+  'ok' | { readonly status: 401 | 403 | 500; readonly text: string; readonly isReviewForbidden?: true }
 /** With `audit`, the user and the decision are logged beside its fields. */
 export type Authorize = (
   token: string | undefined,

@@ -32,15 +32,7 @@ export const GUIDE = {
 
 /** A phase, or a part of one that fails by itself. `client` is the end of the path, at which every failure shows. */
 export type Stage =
-  | Phase
-  | 'controller'
-  | 'webhook'
-  | 'pool'
-  | 'advertisement'
-  | 'membership'
-  | 'address'
-  | 'router'
-  | 'client'
+  Phase | 'controller' | 'webhook' | 'pool' | 'advertisement' | 'membership' | 'address' | 'router' | 'client'
 
 export interface Problem<Code extends string = string> extends Finders {
   readonly code: Code

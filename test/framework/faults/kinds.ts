@@ -68,10 +68,7 @@ type ScriptedKind =
   | 'api-server-stopped'
 
 export type FaultKind =
-  | (typeof FAULT_KINDS)[number]
-  | (typeof SIMULATED_KINDS)[number]
-  | (typeof OVERLOAD_KINDS)[number]
-  | ScriptedKind
+  (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number] | (typeof OVERLOAD_KINDS)[number] | ScriptedKind
 
 export interface Fault {
   readonly id: number

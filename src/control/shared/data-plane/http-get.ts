@@ -3,8 +3,7 @@ import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
 
 export type HttpResult =
-  | { readonly status: number; readonly body: string }
-  | { readonly error: string; readonly code?: string }
+  { readonly status: number; readonly body: string } | { readonly error: string; readonly code?: string }
 
 /** For a body of any size, which counts only if it is complete. */
 export interface LargeBody {
