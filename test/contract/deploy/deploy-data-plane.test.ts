@@ -1,0 +1,108 @@
+/** What `npm run deploy` leaves out of high availability. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { KubeObject, ResourceType } from '../../../src/core/kubernetes/object.ts'
+import type { ListOptions } from '../../../src/ports/index.ts'
+import { type Evidence, fitToDataPlane, type ProtectionValues } from '../../../tools/deploy/data-plane.ts'
+
+interface Scene extends Partial<Evidence> {
+  readonly objects?: readonly (KubeObject & { data?: object; spec?: object })[]
+}
+
+function node(name: string, osImage = 'Debian', annotations = {}) {
+  const nodeInfo = { architecture: 'amd64', osImage, containerRuntimeVersion: 'containerd://2.1.4' }
+  return { metadata: { name, annotations }, status: { nodeInfo } }
+}
+
+const podWith = (labels: Record<string, string>) => ({ metadata: { name: 'cni-1', namespace: 'cni', labels } })
+
+function cilium(replacement: string): Scene {
+  const metadata = { name: 'cilium-config', namespace: 'cni' }
+  return {
+    pods: [podWith({ 'k8s-app': 'cilium' })],
+    objects: [{ kind: 'ConfigMap', metadata, data: { 'kube-proxy-replacement': replacement } }],
+  }
+}
+
+function calico(bpfEnabled: boolean): Scene {
+  return {
+    pods: [podWith({ 'k8s-app': 'calico-node' })],
+    objects: [{ kind: 'FelixConfiguration', metadata: { name: 'default' }, spec: { bpfEnabled } }],
+  }
+}
+
+function proxyWith(...args: string[]): Scene {
+  return { pods: [{ metadata: { name: 'kube-proxy-1' }, spec: { containers: [{ name: 'kube-proxy', args }] } }] }
+}
+
+function k3sWith(...args: string[]): Scene {
+  return { nodes: [node('node1', 'Debian', { 'k3s.io/node-args': JSON.stringify(['server', ...args]) })] }
+}
+
+async function fit({ objects = [], ...evidence }: Scene, values: ProtectionValues = {}) {
+  const list = async <T extends KubeObject>(type: ResourceType<T>, { namespace }: ListOptions = {}) =>
+    objects.filter(({ kind, metadata }) => kind === type.kind && metadata.namespace === namespace) as T[]
+  const { args, findings } = await fitToDataPlane(
+    { list },
+    { nodes: [node('node1')], pods: [], ...evidence },
+    { highAvailability: true, ...values },
+  )
+  return { args, text: findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n') }
+}
+
+const NO_KEEPING = ['--set', 'keepConnections.enabled=false']
+const NO_AVOIDING = ['--set', 'avoidDeadNodes.enabled=false']
+const NO_AGENT = [...NO_KEEPING, ...NO_AVOIDING]
+const NOTHING = /^$/
+const TALOS = { nodes: [node('node1'), node('node2', 'Talos (v1.11.0)')] }
+const IPVS = { kubeProxy: { mode: 'ipvs' } }
+
+const CASES: Record<string, [Scene, string[], RegExp]> = {
+  'a cluster without evidence': [{}, [], NOTHING],
+  'kube-proxy in nftables mode': [proxyWith('--proxy-mode=nftables', '--ipvs-strict-arp'), [], NOTHING],
+  'Cilium beside kube-proxy': [cilium('false'), [], NOTHING],
+  'Cilium in place of kube-proxy': [cilium('true'), NO_AGENT, /addresses, fast endpoint removal, no fail-back \(/],
+  'an older Cilium': [cilium('strict'), NO_AGENT, /^note: keeping connections is left out, because Cilium replaces/],
+  'the ConfigMap of a removed Cilium': [{ ...cilium('true'), pods: [] }, [], NOTHING],
+  'the ConfigMap of a removed kube-proxy': [{ ...cilium('true'), ...IPVS }, NO_AGENT, /Cilium/],
+  'Cilium beside IPVS': [{ ...cilium('false'), ...IPVS }, NO_AGENT, /IPVS/],
+  'IPVS by a flag': [proxyWith('--proxy-mode=ipvs'), NO_AGENT, /IPVS/],
+  'IPVS on k3s': [k3sWith('--kube-proxy-arg', 'proxy-mode=ipvs'), NO_AGENT, /IPVS/],
+  'IPVS on k3s, with a split flag': [k3sWith('--kube-proxy-arg', '--proxy-mode', 'ipvs'), NO_AGENT, /IPVS/],
+  'Calico beside kube-proxy': [calico(false), [], NOTHING],
+  'Calico with eBPF': [calico(true), NO_AVOIDING, /remains: .*keeping connections/],
+  'OVN-Kubernetes': [{ pods: [podWith({ app: 'ovnkube-node' })] }, NO_AGENT, /OVN/],
+  'a node with Talos': [TALOS, NO_KEEPING, /\(on node2\)\n.*remains: .*avoiding dead nodes/],
+  "Talos with Calico's eBPF": [{ ...TALOS, ...calico(true) }, NO_AGENT, /Talos.*\n.*Calico/],
+}
+
+for (const [name, [scene, expectedArgs, expectedText]] of Object.entries(CASES))
+  test(`high availability with ${name}`, async () => {
+    const { args, text } = await fit(scene)
+    assert.deepEqual(args, expectedArgs)
+    assert.match(text, expectedText)
+  })
+
+test('a second run sets nothing, and says the same', async () => {
+  const stored = { keepConnections: { enabled: false }, avoidDeadNodes: { enabled: false } }
+  assert.deepEqual(await fit(IPVS, stored), { args: [], text: (await fit(IPVS)).text })
+})
+
+test('an option that the user has turned on stays on with a warning, and an empty one does not', async () => {
+  const { args, text } = await fit(IPVS, { keepConnections: { enabled: true }, avoidDeadNodes: { enabled: null } })
+  assert.deepEqual(args, NO_AVOIDING)
+  assert.match(text, /^warning: keeping connections cannot work, .*--set keepConnections.enabled=false/)
+})
+
+test('options that the user has turned off are not said to remain', async () => {
+  const { text } = await fit(TALOS, {
+    avoidDeadNodes: { enabled: false },
+    fastEndpointRemoval: { enabled: false },
+    controller: { flags: { 'no-fail-back': false } },
+  })
+  assert.match(text, /remains: the failover of addresses \(/)
+})
+
+test('without high availability, nothing is left out', async () => {
+  assert.deepEqual(await fit(IPVS, { highAvailability: false }), { args: [], text: '' })
+})

@@ -1,0 +1,123 @@
+/**
+ * Leaves out the options of high availability that cannot work in this cluster. Without them the chart installs no
+ * node agent, which would have NET_ADMIN and only report problems.
+ *
+ * Call `fitToDataPlane` on every run, with the values that the release would get: the installed ones, the user's and
+ * the command's own default for `highAvailability`. Give Helm its `args` after the user's, and print its `findings`.
+ *
+ * - An option that is true or false in those values stays so. That includes the false of an earlier run, so a second
+ *   run changes nothing, and prints the same note.
+ * - 0.4.0 stored only `highAvailability`, so an upgrade turns the options off, and Helm removes the agent.
+ */
+import { configMaps, type PodResource } from '../../src/api/index.ts'
+import { type DataPlane, hasQuirk } from '../../src/core/kubernetes/data-plane.ts'
+import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
+import { shortList } from '../../src/core/text/words.ts'
+import type { Finding } from './checks.ts'
+import type { Cluster, ClusterState } from './cluster.ts'
+
+/** The options that run in the node agent, by their names in the values. */
+const OPTIONS = { keepConnections: 'keeping connections', avoidDeadNodes: 'avoiding dead nodes' }
+type Option = keyof typeof OPTIONS
+
+export interface ProtectionValues extends Partial<Record<Option, { enabled?: boolean | null }>> {
+  readonly highAvailability?: boolean
+  readonly fastEndpointRemoval?: { enabled?: boolean | null }
+  readonly controller?: object & { flags?: Record<string, unknown> }
+}
+
+export type Evidence = Pick<ClusterState, 'nodes' | 'pods' | 'kubeProxy'>
+type Reader = Pick<Cluster, 'list'>
+
+export interface Fit {
+  readonly args: readonly string[]
+  readonly findings: readonly Finding[]
+  /** Undefined if nothing speaks against kube-proxy's netfilter rules. If it is `replaced`, strictARP does not matter. */
+  readonly dataPlane: DataPlane | undefined
+}
+
+export async function fitToDataPlane(cluster: Reader, evidence: Evidence, values: ProtectionValues): Promise<Fit> {
+  // kube-proxy's settings often stay when a CNI has replaced it.
+  const dataPlane = (await findReplacement(cluster, evidence.pods)) ?? findIpvs(evidence)
+  const args: string[] = []
+  const findings: Finding[] = []
+  const obstacles = obstaclesOf(dataPlane, evidence)
+  for (const [option, cause] of obstacles) {
+    const value = values[option]?.enabled
+    if (value === true) {
+      const message = `${OPTIONS[option]} cannot work, because ${cause}: add --set ${option}.enabled=false`
+      findings.push({ severity: 'warning', message })
+    } else if (values.highAvailability) {
+      if (value !== false) args.push('--set', `${option}.enabled=false`)
+      findings.push({ severity: 'note', message: `${OPTIONS[option]} is left out, because ${cause}` })
+    }
+  }
+  if (values.highAvailability && obstacles.size > 0)
+    findings.push({ severity: 'note', message: whatRemains(values, obstacles) })
+  return { args, findings, dataPlane }
+}
+
+/** Why each option cannot work. One node is enough, because its agent would report the problem for ever. */
+function obstaclesOf(dataPlane: DataPlane | undefined, { nodes }: Evidence): Map<Option, string> {
+  const obstacles = new Map<Option, string>()
+  const talos = nodes.filter(({ status }) => status.nodeInfo.osImage.startsWith('Talos'))
+  if (talos.length > 0) {
+    const names = shortList(talos.map(({ metadata }) => metadata.name))
+    obstacles.set('keepConnections', `the kernel of Talos lacks nft_dup_ipv4 (on ${names})`)
+  }
+  if (dataPlane === undefined) return obstacles
+  // The agent keeps connections beside a CNI that is known to hide them.
+  if (!hasQuirk(dataPlane.cni, 'hidesConnections')) obstacles.set('keepConnections', dataPlane.message)
+  return obstacles.set('avoidDeadNodes', dataPlane.message)
+}
+
+function whatRemains(values: ProtectionValues, obstacles: ReadonlyMap<Option, string>): string {
+  const remaining = ['the failover of addresses']
+  for (const option of Object.keys(OPTIONS) as Option[])
+    if (!obstacles.has(option) && values[option]?.enabled !== false) remaining.push(OPTIONS[option])
+  if (values.fastEndpointRemoval?.enabled !== false) remaining.push('fast endpoint removal')
+  if (String(values.controller?.flags?.['no-fail-back']) !== 'false') remaining.push('no fail-back')
+  return `what remains: ${remaining.join(', ')} (docs/guide/distributions.md#data-planes)`
+}
+
+const felixConfigurations: ResourceType<KubeObject & { spec?: { bpfEnabled?: boolean } }> = {
+  group: 'crd.projectcalico.org',
+  version: 'v1',
+  kind: 'FelixConfiguration',
+  plural: 'felixconfigurations',
+  namespaced: false,
+}
+
+/** A CNI's settings count only beside its Pods, because they can outlast its removal. */
+async function findReplacement(cluster: Reader, pods: readonly PodResource[]): Promise<DataPlane | undefined> {
+  const podWith = (label: string, value: string) => pods.find(({ metadata }) => metadata.labels?.[label] === value)
+  const cilium = podWith('k8s-app', 'cilium')
+  if (cilium) {
+    const config = named('cilium-config', await cluster.list(configMaps, { namespace: cilium.metadata.namespace }))
+    // Older releases of Cilium call it strict.
+    if (['true', 'strict'].includes(config?.data?.['kube-proxy-replacement'] ?? '')) return replacedBy('Cilium')
+  }
+  if (podWith('k8s-app', 'calico-node') && named('default', await cluster.list(felixConfigurations))?.spec?.bpfEnabled)
+    return replacedBy('Calico')
+  return podWith('app', 'ovnkube-node') && replacedBy('OVN-Kubernetes')
+}
+
+function named<T extends KubeObject>(name: string, objects: readonly T[]): T | undefined {
+  return objects.find(({ metadata }) => metadata.name === name)
+}
+
+function replacedBy(cni: DataPlane['cni']): DataPlane {
+  return { kind: 'replaced', cni, message: `${cni} replaces kube-proxy` }
+}
+
+/** kubeadm has the mode in a ConfigMap. Others give kube-proxy a flag, and k3s, which embeds it, takes that flag. */
+function findIpvs({ nodes, pods, kubeProxy }: Evidence): DataPlane | undefined {
+  const containers = pods.flatMap(({ spec }) => spec?.containers ?? []).filter(({ name }) => name === 'kube-proxy')
+  const commandLines = [
+    ...containers.map(({ command = [], args = [] }) => [...command, ...args].join(' ')),
+    ...nodes.map(({ metadata }) => metadata.annotations?.['k3s.io/node-args'] ?? ''),
+  ]
+  // The annotation is JSON, in which flag and value can be two strings.
+  const isIpvs = kubeProxy?.mode === 'ipvs' || commandLines.some(line => /proxy-mode\W+ipvs/.test(line))
+  return isIpvs ? { kind: 'ipvs', message: 'kube-proxy is in IPVS mode' } : undefined
+}
