@@ -2,7 +2,7 @@
 # npm run deploy: installs what it needs, then installs or upgrades MetalLB in the cluster of the current kubeconfig.
 source "$(dirname "$0")/setup.sh"
 install_packages
-if on_debian && as_root; then
+if on_debian_or_ubuntu && as_root; then
   install_debian eu-strip=elfutils
   [[ $* != *--registry* ]] || install_debian skopeo=skopeo
 fi

@@ -9,6 +9,7 @@ CACHE=$HOME/.cache/metallb-tests
 stop() { echo "metallb: $*" >&2; exit 1; }
 as_root() { [ "$(id -u)" = 0 ]; }
 on_debian() { grep -qsx ID=debian /etc/os-release; }
+on_debian_or_ubuntu() { on_debian || grep -qsx ID=ubuntu /etc/os-release; }
 
 # The npm packages of a folder, exactly those of its lock file; again only when that changed: install_locked FOLDER [NPM_FLAG ...]
 install_locked() {

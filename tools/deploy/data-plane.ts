@@ -32,7 +32,7 @@ type Reader = Pick<Cluster, 'list'>
 export interface Fit {
   readonly args: readonly string[]
   readonly findings: readonly Finding[]
-  /** Undefined if nothing speaks against kube-proxy's netfilter rules. If it is `replaced`, strictARP does not matter. */
+  /** Undefined if nothing speaks against kube-proxy's netfilter rules. With `replaced`, strictARP does not matter. */
   readonly dataPlane: DataPlane | undefined
 }
 

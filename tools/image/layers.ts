@@ -2,7 +2,7 @@
  * The files of the images, in two folders that are a layer each: `runtime` has Node and the libraries it needs,
  * `program` the bundle. All images have the same files, so a node of the cluster loads them once.
  *
- * Node and the native library of the bundle come from npm (deploy/image/runtime), the C and C++ libraries from Debian.
+ * Node and the native library of the bundle come from npm (deploy/image/runtime), the C and C++ libraries from apt.
  */
 import {
   copyFileSync,
@@ -16,14 +16,20 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
-import { must, run } from '../../src/lab/index.ts'
+import { openApt } from './apt.ts'
+import { runProgram } from './program.ts'
 
 /** Architectures by the name that images and Debian have for them, with Node's. */
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
 export type Architecture = keyof typeof ARCHITECTURES
+export const OWN_ARCHITECTURE = process.arch === 'x64' ? 'amd64' : process.arch
 
+/** Is told each step of the build as it begins. */
+export type Progress = (step: string) => void
+
+export const RUNTIME = 'deploy/image/runtime'
 /** base-files has os-release, without which a scanner does not know whose advisories apply. */
 const DEBIAN_PACKAGES = ['base-files', 'libc6', 'libgcc-s1', 'libstdc++6']
 /** Scanners look here for the packages of an image without dpkg. */
@@ -44,11 +50,14 @@ export const FRR_PROGRAMS = ['cp-tool', 'frr-reloader.sh', 'frr-metrics']
 const NODE = '/usr/bin/node'
 const BUNDLES = '/metallb/dist'
 
-/** Requires the bundle in dist/ and Debian's apt-get, dpkg-deb and elfutils. Returns the folders of the layers. */
-export async function writeLayers(architecture: Architecture, dir: string): Promise<string[]> {
+/** Requires the bundle in dist/ and apt-get, dpkg-deb and elfutils. Returns the folders of the layers. */
+export async function writeLayers(architecture: Architecture, dir: string, progress?: Progress): Promise<string[]> {
   rmSync(dir, { recursive: true, force: true })
+  progress?.(`downloading Node.js for ${architecture} (npm)`)
   const packages = await npmPackages(architecture, join(dir, 'npm'))
+  progress?.(`downloading the C libraries for ${architecture} (apt-get)`)
   const debian = await debianPackages(architecture, join(dir, 'debian'))
+  progress?.(`writing the layers for ${architecture}`)
   const [runtime, program] = [join(dir, 'runtime'), join(dir, 'program')]
   await writeRuntime(runtime, { packages, debian, architecture })
   writeProgram(program, join(packages, '@koromix'))
@@ -57,48 +66,34 @@ export async function writeLayers(architecture: Architecture, dir: string): Prom
 }
 
 async function npmPackages(architecture: Architecture, dir: string): Promise<string> {
-  cpSync('deploy/image/runtime', dir, { recursive: true })
+  cpSync(RUNTIME, dir, { recursive: true })
   const platform = ['--os=linux', `--cpu=${ARCHITECTURES[architecture]}`, '--libc=glibc']
   const quiet = ['--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline']
   // Not with --prefix: npm also reads its global settings from there.
-  const { stderr } = await run(['env', `--chdir=${dir}`, 'npm', 'ci', ...platform, ...quiet], { timeoutMs: 600_000 })
+  await runProgram(['npm', 'ci', ...platform, ...quiet], { folder: dir })
   const packages = join(dir, 'node_modules')
   // The packages are optional, so npm reports success without them.
   for (const name of ['node-linux', '@koromix/koffi-linux'].map(part => `${part}-${ARCHITECTURES[architecture]}`))
     if (!existsSync(join(packages, name)))
-      throw new Error(`npm could not install ${name}: ${stderr.trim() || 'no reason given'}`)
+      throw new Error(`npm could not install ${name} (the download has failed, or its checksum is wrong)`)
   return packages
 }
 
-/**
- * Downloads and unpacks them. With its own state folder, apt needs no root and also knows packages of other
- * architectures.
- */
+/** Downloads and unpacks them. */
 async function debianPackages(architecture: Architecture, dir: string): Promise<string> {
-  const [state, root] = [resolve(dir, 'state'), join(dir, 'root')]
-  for (const folder of [`${state}/lists/partial`, `${dir}/cache/archives/partial`, root])
-    mkdirSync(folder, { recursive: true })
-  writeFileSync(join(state, 'status'), '')
-  const options = [
-    `APT::Architecture=${architecture}`,
-    `APT::Architectures::=${architecture}`,
-    `Dir::State=${state}`,
-    `Dir::State::status=${state}/status`,
-    `Dir::Cache=${resolve(dir, 'cache')}`,
-    'APT::Sandbox::User=',
-  ].map(option => `--option=${option}`)
-  const apt = (...args: string[]) =>
-    must(['env', `--chdir=${dir}`, 'apt-get', '-qq', ...options, ...args], { timeoutMs: 600_000 })
-  await apt('update')
-  await apt('download', ...DEBIAN_PACKAGES)
-  const unpack = () => Promise.all(globSync(`${dir}/*.deb`).map(file => must(['dpkg-deb', '--extract', file, root])))
+  const root = join(dir, 'root')
+  mkdirSync(root, { recursive: true })
+  const download = await openApt(architecture, dir)
+  await download(...DEBIAN_PACKAGES)
+  const unpack = () =>
+    Promise.all(globSync(`${dir}/*.deb`).map(file => runProgram(['dpkg-deb', '--extract', file, root])))
   await unpack()
-  await apt('download', readlinkSync(join(root, 'usr/share/doc/libgcc-s1'))) // has the licence of both GCC libraries
+  await download(readlinkSync(join(root, 'usr/share/doc/libgcc-s1'))) // has the licence of both GCC libraries
   await unpack()
   const status = join(root, DEBIAN_STATUS)
   mkdirSync(status, { recursive: true })
   for (const file of globSync(`${dir}/*.deb`))
-    writeFileSync(join(status, basename(file).split('_')[0]!), await must(['dpkg-deb', '--field', file]))
+    writeFileSync(join(status, basename(file).split('_')[0]!), (await runProgram(['dpkg-deb', '--field', file])).stdout)
   return root
 }
 
@@ -111,10 +106,9 @@ interface Sources {
 async function writeRuntime(root: string, { packages, debian, architecture }: Sources): Promise<void> {
   const node = join(packages, `node-linux-${ARCHITECTURES[architecture]}`)
   mkdirSync(join(root, 'usr/bin'), { recursive: true })
-  await must(['eu-strip', '-o', join(root, NODE), join(node, 'bin/node')])
-  const [, interpreter] = (await must(['eu-readelf', '--program-headers', join(node, 'bin/node')])).match(
-    /interpreter: (.*)\]/,
-  )!
+  await runProgram(['eu-strip', '-o', join(root, NODE), join(node, 'bin/node')])
+  const headers = await runProgram(['eu-readelf', '--program-headers', join(node, 'bin/node')])
+  const [, interpreter] = headers.stdout.match(/interpreter: (.*)\]/)!
   const provided = new Map(globSync(`${debian}/{lib,usr/lib}/*-linux-gnu/*.so*`).map(file => [basename(file), file]))
   const libraries = join(root, 'lib')
   mkdirSync(libraries)
@@ -147,7 +141,9 @@ async function neededBy(files: readonly string[], provided: ReadonlyMap<string, 
   const names = new Set<string>()
   const queue = [...files]
   for (const file of queue)
-    for (const [, name] of (await must(['eu-readelf', '--dynamic', file])).matchAll(/NEEDED .*\[(.*)\]/g)) {
+    for (const [, name] of (await runProgram(['eu-readelf', '--dynamic', file])).stdout.matchAll(
+      /NEEDED .*\[(.*)\]/g,
+    )) {
       if (names.has(name!)) continue
       const library = provided.get(name!)
       if (library === undefined)
