@@ -8,7 +8,7 @@ prepare_lab() {
 }
 
 # The first three write parts of the Helm chart, from which the manifests are made.
-GENERATORS=(crds monitoring values-schema manifests reference chart)
+GENERATORS=(crds monitoring values-schema manifests runtime reference chart)
 
 # Without a name it runs all of them: generate [NAME] [--check]
 generate() {

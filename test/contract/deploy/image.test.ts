@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { must } from '../../../src/lab/index.ts'
 import { readImages } from '../../../tools/image/dockerfile.ts'
 
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'))
@@ -27,10 +28,8 @@ test('the images start what upstream has at the same path, the controller not as
   }
 })
 
-test('the images have the Node and the native library that the tests run with', () => {
+test('the images have the Node and the native library that the tests run with', async () => {
+  await must([process.execPath, 'tools/generate/runtime.ts', '--check'])
   const { devDependencies, optionalDependencies } = read('package.json')
-  const wanted = read('deploy/image/runtime/package.json').optionalDependencies
-  for (const [name, version] of Object.entries(wanted))
-    assert.equal(version, name.startsWith('node-') ? devDependencies.node : optionalDependencies[name], name)
-  assert.equal(devDependencies.koffi, optionalDependencies['@koromix/koffi-linux-x64'])
+  for (const [name, version] of Object.entries(optionalDependencies)) assert.equal(version, devDependencies.koffi, name)
 })
