@@ -1,6 +1,7 @@
 // Fuzz test: arbitrary text, and YAML with arbitrary parts, for `parseObjects` and `metallbctl validate`.
 
 import assert from 'node:assert/strict'
+import { stripVTControlCharacters } from 'node:util'
 import fc from 'fast-check'
 import { verdictJson, verdictText } from '../../src/apps/cli/validate/print.ts'
 import { parseObjects } from '../../src/inspect/files/index.ts'
@@ -48,12 +49,15 @@ const token = fc.constantFrom(
     '__proto__: ',
   ],
 )
-const text = fc.oneof(
-  fc.string(),
-  fc.array(token, { maxLength: 20 }).map(tokens => tokens.join('')),
-)
+const fragments = fc.array(token, { maxLength: 20 }).map(tokens => tokens.join(''))
 
-/** Fails if parsing throws another error than UnreadableFile, or if the check throws. */
+/** Fragments alone hardly ever form an object, and so would not reach the check. */
+const POOL = 'apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: a}\nspec:\n  addresses:\n  - '
+const pool = fc.tuple(fc.constantFrom('', '10.0.0.0/24\n'), fragments).map(parts => POOL + parts.join(''))
+
+const text = fc.oneof(fc.string(), fragments, pool)
+
+/** Fails if parsing throws another error than UnreadableFile, if the check throws, or if its text and JSON disagree. */
 export const property = fc.property(text, given => {
   let written: ReturnType<typeof parseObjects>
   try {
@@ -63,8 +67,11 @@ export const property = fc.property(text, given => {
     return
   }
   const verdict = check(written, { namespace: 'metallb-system', mode: 'native' })
-  assert.equal(typeof verdictText(verdict), 'string')
-  assert.equal(typeof JSON.stringify(verdictJson(verdict)), 'string')
+  const { valid, problems } = verdictJson(verdict)
+  const errors = problems.filter(({ severity }) => severity === 'error').length
+  const summary = stripVTControlCharacters(verdictText(verdict)).trimEnd().split('\n').at(-1)!
+  assert.equal(valid, errors === 0)
+  assert.match(summary, valid ? /^valid: .* 0 errors,/ : new RegExp(`^invalid: ${errors} errors?,`))
   for (const { place } of verdict.problems)
     if (place) assert.ok(place.line >= 1 && place.column >= 1 && place.column <= place.text.length + 1)
 })
