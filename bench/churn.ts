@@ -1,5 +1,5 @@
 // Measures what the ordinary changes of a large cluster cost speaker and controller, ours and upstream's, on a real API
-// server. Needs root. docs/performance.md has the options.
+// server. Needs root. bench/README.md has the options.
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { installPrograms, runInNetwork } from './churn/launch.ts'

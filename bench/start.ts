@@ -1,6 +1,6 @@
 // Measures how long a speaker takes to start and to stop, ours and upstream's in turn, on a real API server.
 // Needs root.
-// docs/performance.md has the options.
+// bench/README.md has the options.
 import { installPrograms, runInNetwork } from './churn/launch.ts'
 import { CLUSTER_OPTIONS, parseOptions, RESULTS } from './start/options.ts'
 

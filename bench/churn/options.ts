@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 
 export type Implementation = 'ours' | 'upstream'
 
-/** docs/performance.md explains them. */
+/** bench/README.md explains them. */
 export function parseOptions(args: string[]) {
   const { values } = parseArgs({
     args,

@@ -1,6 +1,7 @@
 /** Lists where ours is worse than upstream, or breaks a guarantee. */
 import { brokenGuarantees } from './guarantees.ts'
 import { type Difference, type EventResult, type Measurement, type Phase, type Service, whyWorse } from './results.ts'
+import { INSTALLATION_TITLES } from './titles.ts'
 import { isTolerated } from './tolerated.ts'
 
 export function serviceTitleOf({ protocol, policy, isIngress }: Service): string {
@@ -32,7 +33,8 @@ function linesOf(result: EventResult, isWanted: (ours: Measurement, difference: 
   const { cluster, event, phases } = result
   return phases.flatMap(phase =>
     phase.measurements.flatMap(one => {
-      const where = `${cluster}, ${titleOf(event, phase)} (${one.installation}, ${serviceTitleOf(one)})`
+      const installation = INSTALLATION_TITLES[one.installation]
+      const where = `${cluster}, ${titleOf(event, phase)} (${installation}, ${serviceTitleOf(one)})`
       return reasonsOf(one, phase, result)
         .filter(difference => isWanted(one, difference))
         .map(({ text }) => `${where}: ${text}`)

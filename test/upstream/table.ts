@@ -1,17 +1,17 @@
-/** The results as Markdown, in the form that docs/performance.md has and tools/chart reads. */
+/** The results as Markdown, in the form that docs/reference/comparison.md has and tools/chart reads. */
 import type { ComparedCluster } from './clusters.ts'
 import type { EventName } from './events.ts'
 import { reasonsOf, serviceTitleOf } from './report.ts'
 import { type EventResult, failingSeconds, INSTALLATIONS, LOSSES, type Measurement, type Phase } from './results.ts'
-import { EVENT_TITLES } from './titles.ts'
+import { EVENT_TITLES, INSTALLATION_TITLES } from './titles.ts'
 
-const HEADER = ['event', 'Service', 'upstream', 'ours by default', 'ours with high availability']
+const HEADER = ['event', 'Service', ...INSTALLATIONS.map(installation => INSTALLATION_TITLES[installation])]
 
 const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`
 
 export function sectionOf({ name, title }: ComparedCluster, results: readonly EventResult[], version: string): string {
   return [
-    `### ${title}`,
+    `## ${title}`,
     '',
     `Measured on ${version} with \`npm run test:upstream -- --cluster ${name}\`.`,
     '',

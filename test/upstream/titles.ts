@@ -1,5 +1,12 @@
-/** What the tables call each event, for readers who do not know this test. */
+/** What the tables call each event and installation, for readers who do not know this test. */
 import type { EventName } from './events.ts'
+import type { Installation } from './results.ts'
+
+export const INSTALLATION_TITLES: Readonly<Record<Installation, string>> = {
+  upstream: 'upstream',
+  default: 'ours without high availability',
+  ha: 'ours with high availability',
+}
 
 export const EVENT_TITLES: Readonly<Record<EventName, string>> = {
   hang: 'A node hangs',

@@ -1,4 +1,4 @@
-/** The events that the chart shows. They include those in which our defaults gain nothing, or are worse. */
+/** The events that the chart shows. They include those in which ours is no better without high availability. */
 import { type Row, type RowKey, readRow } from './table.ts'
 
 interface Caption {

@@ -5,12 +5,12 @@ import { type Figure, INSTALLATIONS, PAGE } from './table.ts'
 export const CHART = 'docs/images/comparison.svg'
 
 const TITLE = 'How long new connections failed'
-const SUBTITLE = 'Layer 2, three nodes, one run. HA is high availability.'
+const SUBTITLE = 'HA is high availability, which “npm run deploy” installs.'
 
 /** The chart is narrow, so that a phone shrinks its text only a little. */
 const WIDTH = 420
 const MARGIN = 10
-const BAR_LEFT = 120
+const BAR_LEFT = 122
 const MAX_BAR_WIDTH = 240
 const BAR_HEIGHT = 14
 const LINE_HEIGHT = 19
@@ -30,8 +30,8 @@ text { font: 15px Helvetica, Arial, sans-serif; fill: var(--ink) }
 .worse { fill: var(--worse) }
 .paper { fill: var(--paper) }
 .bar0 { fill: #8c959f }
-.bar1 { fill: #2f81f7 }
-.bar2 { fill: #e08a00 }
+.bar1 { fill: #e08a00 }
+.bar2 { fill: #2f81f7 }
 `
 
 const text = (style: string, x: number, y: number, content: string) =>
@@ -53,14 +53,15 @@ export function drawChart(events: readonly ChartedEvent[]): string {
     text('title', MARGIN, 26, TITLE),
     text('note', MARGIN, 46, SUBTITLE),
     ...events.flatMap((event, index) => drawEvent(event, HEADER_HEIGHT + index * EVENT_HEIGHT, maxSeconds)),
-    text('note', MARGIN, footerY, `Measured on ${versions.join(' and ')}.`),
+    text('note', MARGIN, footerY, `Layer 2, three nodes, one run. Measured on ${versions.join(' and ')}.`),
     '</svg>\n',
   ].join('\n')
 }
 
 function drawEvent({ title, setup, figures }: ChartedEvent, titleY: number, maxSeconds: number): string[] {
   const bars = figures.flatMap((figure, index) => {
-    const y = titleY + (index + 1) * LINE_HEIGHT
+    // The tables' last column comes first, because it is what the README's command installs.
+    const y = titleY + (figures.length - index) * LINE_HEIGHT
     const width = Number(((figure.seconds * MAX_BAR_WIDTH) / maxSeconds).toFixed(1))
     const warning = warningOf(figure, figures[0]!)
     return [

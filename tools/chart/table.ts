@@ -1,8 +1,8 @@
 /** Reads the tables that test/upstream/table.ts prints, from the page that quotes them. */
-export const PAGE = 'docs/performance.md'
+export const PAGE = 'docs/reference/comparison.md'
 
 /** In the order of the tables' columns. */
-export const INSTALLATIONS = ['upstream', 'ours by default', 'ours with HA']
+export const INSTALLATIONS = ['upstream', 'ours without HA', 'ours with HA']
 
 export interface RowKey {
   readonly cluster: string

@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { annotationsPage } from '../reference/annotations.ts'
 import { flagsPage } from '../reference/flags.ts'
+import { helmValuesPage, VALUES_FILE } from '../reference/helm-values.ts'
 import { metricsPage } from '../reference/metrics.ts'
 import { problemsPage } from '../reference/problems.ts'
 import { resourcesPage } from '../reference/resources.ts'
@@ -9,6 +10,7 @@ import { resourcesPage } from '../reference/resources.ts'
 const PAGES = [
   ['resources.md', 'the schemas in src/api', resourcesPage],
   ['annotations.md', 'src/api/annotations.ts', annotationsPage],
+  ['helm-values.md', VALUES_FILE, helmValuesPage],
   ['flags.md', 'the flags in src/apps', flagsPage],
   ['metrics.md', 'src/ports/metric-table.ts', metricsPage],
   ['problems.md', 'src/inspect/diagnose/problems/table.ts', problemsPage],

@@ -27,7 +27,7 @@ export function flagsPage(): string[] {
     '## Operator',
     sharedBy(operatorFlags),
     tableOf(own(operatorFlags)),
-    '## Return path',
+    '## Node agent',
     sharedBy(nodeAgentFlags),
     tableOf(own(nodeAgentFlags)),
     '## frr-metrics',

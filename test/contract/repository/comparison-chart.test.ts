@@ -1,4 +1,4 @@
-/** The README's chart shows figures from the tables of docs/performance.md. */
+/** The README's chart shows figures from the tables of docs/reference/comparison.md. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'

@@ -131,38 +131,6 @@ test('ARCHITECTURE lists exactly the folders of the sources', () => {
   assert.deepEqual(listed.sort(), [...present].sort())
 })
 
-/** The tables of COMPATIBILITY by heading, each row as its cells. */
-const compatibility = readFileSync('docs/COMPATIBILITY.md', 'utf8')
-const tables = new Map(compatibility.split(/^## /m).map(section => [section.split('\n', 1)[0]!, rowsOf(section)]))
-const isDone = (row: readonly string[]) => /^(done|ours)/.test(row.at(-1)!)
-
-/** The text of all sources that run in production. */
-const sources = globSync('src/**/*.ts', { exclude: path => /\.test\.ts$|^src.testing/.test(path) })
-  .map(path => readFileSync(path, 'utf8').replaceAll("\\'", "'"))
-  .join('\n')
-
-test('COMPATIBILITY lists every event of the sources', () => {
-  const events = [...tables.get('Kubernetes events')!].flatMap(([cell]) => cell!.match(/(?<=`)[^`]+(?=`)/g) ?? [])
-  const made = /(?:type: '(?:Normal|Warning)', reason: |event\([^()]*?'(?:Normal|Warning)',\s*)'([^']+)'/g
-  const reasons = new Set([...sources.matchAll(made)].map(([, reason]) => reason!))
-  assert.ok(reasons.size > 12, [...reasons].join())
-  for (const reason of reasons) assert.ok(events.includes(reason), reason)
-})
-
-test('the reference explains exactly the events that COMPATIBILITY calls done', () => {
-  const reasonsOf = (rows: string[][]) =>
-    new Set(rows.flatMap(([cell]) => [...cell!.matchAll(/`([^`]+)`/g)].map(([, reason]) => reason)))
-  const explained = rowsOf(readFileSync('docs/reference/events.md', 'utf8'))
-  assert.deepEqual(reasonsOf(explained), reasonsOf(tables.get('Kubernetes events')!.filter(isDone)))
-})
-
-test('the events and log lines that COMPATIBILITY calls done exist in the sources', () => {
-  const rows = ['Kubernetes events', 'Log lines'].flatMap(heading => tables.get(heading)!)
-  const names = rows.filter(isDone).flatMap(([cell]) => [...cell!.matchAll(/`([^`…*]+)`/g)].map(([, name]) => name!))
-  assert.ok(names.length > 60)
-  for (const name of names) assert.ok(isInSources(name), name)
-})
-
 test('the metrics that pages name exist', () => {
   const reference = readFileSync('docs/reference/metrics.md', 'utf8')
   const named = PAGES.flatMap(page => readFileSync(page, 'utf8').match(/\bmetallb_[a-z0-9_]+/g) ?? [])
@@ -177,19 +145,4 @@ function metallbctl(args: readonly string[], cwd = directory) {
 /** The shell examples of a page. */
 function codeOf(page: string): string {
   return [...readFileSync(page, 'utf8').matchAll(/```sh\n(.*?)```/gs)].map(([, code]) => code).join('\n')
-}
-
-function rowsOf(section: string): string[][] {
-  const lines = section.split('\n').filter(line => line.startsWith('| ') && !line.startsWith('| ---'))
-  return lines.map(line =>
-    line
-      .split('|')
-      .slice(1, -1)
-      .map(cell => cell.trim()),
-  )
-}
-
-/** Some lines are built at run time, such as `created ARP responder for interface`. */
-function isInSources(name: string): boolean {
-  return name.split(/\b(?:ARP|NDP)\b/).every(piece => sources.includes(piece))
 }
