@@ -10,8 +10,8 @@ const SUBTITLE = 'HA is high availability, which “npm run deploy” installs.'
 /** The chart is narrow, so that a phone shrinks its text only a little. */
 const WIDTH = 420
 const MARGIN = 10
-const BAR_LEFT = 122
-const MAX_BAR_WIDTH = 240
+const BAR_LEFT = 130
+const MAX_BAR_WIDTH = 220
 const BAR_HEIGHT = 14
 const LINE_HEIGHT = 19
 const HEADER_HEIGHT = 78
@@ -53,7 +53,7 @@ export function drawChart(events: readonly ChartedEvent[]): string {
     text('title', MARGIN, 26, TITLE),
     text('note', MARGIN, 46, SUBTITLE),
     ...events.flatMap((event, index) => drawEvent(event, HEADER_HEIGHT + index * EVENT_HEIGHT, maxSeconds)),
-    text('note', MARGIN, footerY, `Layer 2, three nodes, one run. Measured on ${versions.join(' and ')}.`),
+    text('note', MARGIN, footerY, `Layer 2, three nodes, one run, on ${versions.join(' and ')}.`),
     '</svg>\n',
   ].join('\n')
 }
