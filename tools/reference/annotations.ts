@@ -9,7 +9,7 @@ export function annotationsPage(): string[] {
       `Values are strings, so quote numbers and \`true\` in YAML. ${ADDED}`,
     '## Set by you',
     'On a pool, peer or advertisement, an invalid value makes the configuration invalid, as in any other field. ' +
-      'The three of upstream also work with the deprecated prefix `metallb.universe.tf/`, which gives a Warning event.',
+      'Those without † also work with the deprecated prefix `metallb.universe.tf/`, which gives a Warning event.',
     tableOf(USER_ANNOTATIONS),
     '## Written by MetalLB',
     tableOf(WRITTEN_ANNOTATIONS),

@@ -23,7 +23,7 @@ export function helmValuesPage(): string[] {
   return [
     '# Helm values',
     `These are the values of [the chart](../../${VALUES_FILE}), which you set with \`--set\` or \`-f\`. ` +
-      '[`npm run deploy`](../guide/install.md#install-with-one-command) starts from other settings than these defaults: ' +
+      '[`npm run deploy`](../guide/install.md#install-with-one-command) overrides some defaults: ' +
       `it turns \`highAvailability\` on and \`frrk8s.enabled\` off, and names the images. ${ADDED}`,
     '## General',
     tableOf(values.filter(value => !isGroup(value))),
