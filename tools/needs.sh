@@ -20,7 +20,7 @@ install_for_quick() {
 
 install_for_faults() {
   install_for_lab
-  install_debian clang=clang
+  install_debian clang=clang dnsmasq=dnsmasq-base
 }
 
 install_for_long() {

@@ -26,8 +26,8 @@ export interface ClientProbe {
    */
   echo(address: Address, length: number, onError?: (from: Address, kind: Rejection) => void): Promise<boolean>
   /**
-   * Whether the host says that nobody listens on the UDP port, to which an empty datagram is sent. Silence says
-   * nothing.
+   * Sends one UDP datagram, and returns the reply. `refused`: the host says that nobody listens on the port. Undefined
+   * if nothing comes back.
    */
-  refusesDatagrams(address: Address, port: number): Promise<boolean>
+  datagram(address: Address, port: number, payload: Uint8Array): Promise<Uint8Array | 'refused' | undefined>
 }

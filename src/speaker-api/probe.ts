@@ -29,6 +29,8 @@ const connection = fields({
   /** The node of the endpoint. */
   on: z.optional(text),
   isOpen: flag,
+  /** Whether an endpoint of UDP port 53 has replied to a DNS query. Speakers up to 0.4.0 send no query. */
+  answersDns: z.optional(flag),
   /** If there was a connection to an endpoint: the node's route to it. */
   interface: z.optional(text),
   gateway: z.optional(text),

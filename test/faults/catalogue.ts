@@ -1,6 +1,7 @@
 import { ALLOCATION } from './allocation.ts'
 import { ANNOUNCEMENT } from './announcement.ts'
 import { BGP } from './bgp.ts'
+import { DNS } from './dns.ts'
 import { ENDPOINTS } from './endpoints.ts'
 import type { Fault } from './fault.ts'
 import { HEALTHY_SET_UPS } from './healthy.ts'
@@ -16,6 +17,7 @@ export const CATALOGUE: readonly Fault<LabScene>[] = [
   ...BGP,
   ...NODE,
   ...ENDPOINTS,
+  ...DNS,
   ...INSTALLATION,
   ...HEALTHY_SET_UPS,
 ]

@@ -1,8 +1,9 @@
 /** MetalLB itself does not work. */
 import { rootCertificates } from 'node:tls'
+import { podYaml } from '../framework/workloads/index.ts'
 import type { Fault } from './fault.ts'
-import type { LabScene, Undo } from './scene.ts'
-import { atOnce, kubectlShows } from './symptoms.ts'
+import { all, type LabScene, type Undo } from './scene.ts'
+import { answers, atOnce, inTurn, kubectlShows, requestFails } from './symptoms.ts'
 
 async function frozen(scene: LabScene, processes: readonly string[]): Promise<Undo> {
   const signal = (name: NodeJS.Signals) => {
@@ -96,6 +97,25 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
     provoke: async scene => frozen(scene, speakers(scene)),
     phase: 'installation',
     says: /no speaker answers/,
+  },
+  {
+    name: 'the owner is not ready and forwards to a Pod that is gone',
+    async provoke(scene) {
+      const removeService = await scene.service('moved', 'moved')
+      const removeOldPod = await scene.create(podYaml('old', 'moved', 'node1'))
+      await answers(scene, 'moved')
+      const owner = await scene.ownerOf('moved')
+      const [otherNode] = await scene.othersThan(owner)
+      await scene.lab.cut(owner, ['mgmt'])
+      const removeNewPod = await scene.create(podYaml('new', 'moved', otherNode!))
+      await scene.ready('new')
+      await removeOldPod()
+      return all(removeService, removeNewPod, () => scene.lab.heal())
+    },
+    service: 'moved',
+    shows: inTurn(kubectlShows('get nodes', /NotReady|Unknown/), requestFails),
+    phase: 'installation',
+    says: /Node node\d is not ready/,
   },
   {
     name: 'a node is dead',

@@ -93,6 +93,13 @@ test('status shows the summary, then each problem with its Services and its reme
   assert.equal(code, EXIT.failed)
 })
 
+test('status says that it has sent no traffic, and names the command that does', async t => {
+  const { run } = await clusterWith(t, WORKING)
+  const { code, out } = await run('status')
+  assert.match(out, /^MetalLB: No problems\n.*\nNo traffic was sent.*metallbctl diagnose NAMESPACE\/NAME\n$/s)
+  assert.equal(code, EXIT.ok)
+})
+
 const CODES: [line: string, code: number][] = [
   ['status -n default', EXIT.ok],
   ['status -l tier=front', EXIT.ok],

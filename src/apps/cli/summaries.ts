@@ -14,7 +14,7 @@ export const SUMMARIES = {
   probe: 'sends ARP or NDP requests for an address from the nodes, and shows who answers',
   show: 'shows BGP and BFD sessions, and the routes that speakers advertise',
   spread: 'spreads the layer 2 addresses that nodes keep with --no-fail-back, and waits until they have moved',
-  status: 'shows whether everything works, and each problem with its cause',
+  status: 'shows the problems that the cluster reports, without sending traffic',
   ui: 'opens a page that shows the cluster, the path to each Service, and what changes',
   undrain: 'lets a drained node announce again, and waits until it does',
   validate: 'checks a configuration, and shows what applying files would change',

@@ -58,7 +58,7 @@ test("a Service without an address shows the controller's words, and one that no
     services.map(({ id, problem }) => [id, problem]),
     [
       ['default/late', 'pool blue is full'],
-      ['default/web', 'no node announces it'],
+      ['default/web', 'no ready node announces it'],
     ],
   )
 })
@@ -138,7 +138,7 @@ test('an address keeps its owner while the next one writes its status, but not f
     gracePeriod.smooth(before.services, between.services, now).map(row => [row.layer2, row.problem])
   assert.deepEqual(ownersAt(0), [[['n1'], undefined]])
   assert.deepEqual(ownersAt(1999), [[['n1'], undefined]])
-  assert.deepEqual(ownersAt(2000), [[[], 'no node announces it']])
+  assert.deepEqual(ownersAt(2000), [[[], 'no ready node announces it']])
 })
 
 test('a pool has its ranges, what the cluster uses of it, and what is wrong with it', () => {

@@ -1,7 +1,7 @@
 /** Keeps what the page shows up to date, and answers what it asks. */
 import { parseAddress } from '../../core/ip/index.ts'
 import { evidenceAboutCluster } from '../diagnose/index.ts'
-import type { ExplainOptions } from '../explain/index.ts'
+import { type ExplainOptions, membersOf } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { factOf, followCluster, type LiveCluster, type Watches } from '../source/index.ts'
 import { lookUpAddress, type Observed, queryMembers, type RouterSessions, readScaling } from '../status/index.ts'
@@ -49,7 +49,11 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
         neighbors: state instanceof Error ? state : state.bgp.neighbors,
       }))
   }
+  // Answers from before a speaker has gone down would say that it still runs.
+  const downNodes = () => [...membersOf(cluster()).absent.keys()].join()
+  let downAtLastPoll = downNodes()
   const pollReports = async () => {
+    downAtLastPoll = downNodes()
     scaling = await readScaling(live, cluster())
     answers = (await factOf(queryMembers(live, cluster()))).value
   }
@@ -62,6 +66,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
     feed,
     polls: [
       { everyMs: SESSIONS_EVERY_MS, poll: pollSessions },
+      { everyMs: SESSIONS_EVERY_MS, poll: () => feed.isWatched && downNodes() !== downAtLastPoll && pollReports() },
       { everyMs: HEALTH_EVERY_MS, poll: () => feed.isWatched && checkPods() },
     ],
     querySpeakers: () => Promise.all([pollSessions(), pollReports()]),

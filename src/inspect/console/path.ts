@@ -61,7 +61,8 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
   const links = LINKS.map((link, index): PathStep => {
     const own = checks.filter(check => placeOf(check) === link)
     const status = broken >= 0 && index > broken ? 'unreached' : statusOf(link, own, names[link])
-    return { link, status, names: names[link], checks: own }
+    const isUntested = gathered.probes !== undefined && status === 'pass' && own.some(check => check.isUntested)
+    return { link, status: isUntested ? 'skipped' : status, names: names[link], checks: own }
   })
   return {
     service: key,

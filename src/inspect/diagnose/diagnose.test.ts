@@ -52,7 +52,7 @@ const verdicts: [
     'pass',
     undefined,
     /^no problem/,
-    / --wait-for-client, or on n1 with tcpdump -n -i any host 192.0.2.10 and port 80$/,
+    / --client, or .* --wait-for-client/,
   ],
   [
     'a warning',

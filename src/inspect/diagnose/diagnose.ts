@@ -1,11 +1,12 @@
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import { type Cluster, unreadTexts } from '../source/index.ts'
-import { captureOn, outsideOf } from './causes/outside.ts'
+import { outsideOf } from './causes/outside.ts'
 import {
   type ConfigSubject,
   type Gathered,
   type NodeSubject,
   type PeerSubject,
+  realClientAdvice,
   type ServiceSubject,
   serviceNamed,
 } from './facts.ts'
@@ -53,7 +54,14 @@ export function diagnoseService(
   const served = howServed(subject)
   if (served !== undefined) return { ...diagnosis, verdict: pass('no problem was found', { cause: served }) }
   if (probes === undefined) return diagnosis
-  return { ...diagnosis, verdict: { ...verdict, fix: captureOn(subject), outside: outsideOf(subject) } }
+  return {
+    ...diagnosis,
+    verdict: {
+      ...verdict,
+      fix: `if a client gets no answer, ${realClientAdvice(subject)}`,
+      outside: outsideOf(subject),
+    },
+  }
 }
 
 /** What concerns every Service. */

@@ -290,6 +290,13 @@ export function hasClientConnected({ clientConnections }: Gathered): boolean {
   return clientConnections?.every(({ reaction }) => reaction === 'answers') ?? false
 }
 
+/** The advice to test with a real client. It names no flag that the user has given. */
+export function realClientAdvice({ client, captured, clientConnections }: Gathered): string {
+  const waiting = `repeat this${captured ? '' : ' with --wait-for-client'}, and connect while it waits`
+  if (client === undefined) return `name a client with --client, or ${waiting}`
+  return clientConnections === undefined ? `run this on the client, or ${waiting}` : waiting
+}
+
 export function isLetIn(client: string, service: ServiceResource): boolean {
   const ranges = sourceRanges({ service })
   return ranges.length === 0 || isInRange(client, ranges)

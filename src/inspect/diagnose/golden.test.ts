@@ -85,6 +85,18 @@ test('every problem has a golden case', () => {
   )
 })
 
+test('no advice names a flag that the user has given', () => {
+  const adviceOf = ({ verdict, checks }: Diagnosis) => [verdict, ...checks].map(({ fix }) => fix).join('\n')
+  const captured = { answers: [], silent: [], seconds: 60 }
+  const advising = NAMES.filter(name => /--(wait-for-)?client/.test(adviceOf(diagnosisOf(name))))
+  assert.ok(advising.length > 0)
+  for (const name of advising) {
+    const recording = recordingOf(name)
+    assert.doesNotMatch(adviceOf(diagnose({ captured, ...recording })), /--wait-for-client/, name)
+    if (recording.client) assert.doesNotMatch(linesOf(diagnosisOf(name), {}).join(), /(with|try) --client/, name)
+  }
+})
+
 /** The recordings have shorter names than most clusters. */
 function withLongNames(recording: Recording): Recording {
   const text = JSON.stringify(recording)
@@ -94,12 +106,14 @@ function withLongNames(recording: Recording): Recording {
   return JSON.parse(text)
 }
 
-test('with long names a healthy answer has at most 12 lines, and any other fits a screen', () => {
+test('with long names a problem fits a screen, and a healthy answer has 12 lines and what was not tested', () => {
   const width = 100
   const tooLarge = NAMES.filter(name => {
     const diagnosis = diagnose(withLongNames(recordingOf(name)))
     const lines = linesOf(diagnosis, { width })
-    return lines.length > (diagnosis.verdict.status === 'pass' ? 12 : 24) || lines.some(line => line.length > width)
+    const phasesEnd = diagnosis.verdict.outside ? lines.lastIndexOf('') : lines.length
+    const isLong = phasesEnd > (diagnosis.verdict.status === 'pass' ? 12 : 24) || lines.length - phasesEnd > 30
+    return isLong || lines.some(line => line.length > width)
   })
   assert.deepEqual(tooLarge, [])
 })

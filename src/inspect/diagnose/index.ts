@@ -1,4 +1,4 @@
-export { adviceAgainst, adviceOnUnsentFamily, culpritOf } from './causes/advice.ts'
+export { adviceAgainst, adviceOnUnsentFamily, CLASS_ADVICE, culpritOf } from './causes/advice.ts'
 export { differingKeys } from './causes/memberlist-keys.ts'
 export { CONFIGURATION_KINDS } from './causes/processes.ts'
 export { missedNodes } from './causes/selectors.ts'
@@ -21,7 +21,6 @@ export {
 export type { Evidence } from './evidence.ts'
 export type { ConfigSubject, Gathered, NodeSubject } from './facts.ts'
 export { PHASES, type Phase, type Status, worstOf } from './finding.ts'
-
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'
 export { PROBLEMS, type ProblemCode } from './problems/table.ts'

@@ -117,7 +117,7 @@ function before(service: Service, cluster: Cluster, config: Config, services: re
   return { allocator, refused }
 }
 
-function otherClass({ loadBalancerClass }: Service, lbClass: string): string {
+export function otherClass({ loadBalancerClass }: Service, lbClass: string): string {
   const handled = lbClass === '' ? 'Services without a class' : `class ${JSON.stringify(lbClass)}`
   const own =
     loadBalancerClass === undefined ? 'Services without a class' : `class ${JSON.stringify(loadBalancerClass)}`

@@ -1,3 +1,4 @@
+import type { ConfigurationStateResource } from '../../api/index.ts'
 import { parseEndpoints, parseNode, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { AllocationExplained, Allocator } from '../../core/allocator/index.ts'
 import {
@@ -188,11 +189,19 @@ function withoutMissingSpeakers(rows: readonly BgpNodeExplanation[], { nodes }: 
   })
 }
 
-function staleProcesses({ configurationStates = [] }: Cluster, views: readonly ServiceView[]): StaleProcess[] {
-  const queried = new Set(views.map(({ node }) => `speaker-${node}`))
-  return configurationStates.flatMap(({ metadata: { name }, status = {} }) => {
+type Queried = readonly { readonly node: string }[]
+
+/** The ConfigurationStates of processes that were not queried. That of a speaker that is down is out of date. */
+export function unqueriedStates(cluster: Cluster, queried: Queried): ConfigurationStateResource[] {
+  const nodes = [...queried.map(({ node }) => node), ...membersOf(cluster).absent.keys()]
+  const leftOut = new Set(nodes.map(node => `speaker-${node}`))
+  return (cluster.configurationStates ?? []).filter(({ metadata }) => !leftOut.has(metadata.name))
+}
+
+export function staleProcesses(cluster: Cluster, queried: Queried): StaleProcess[] {
+  return unqueriedStates(cluster, queried).flatMap(({ metadata: { name }, status = {} }) => {
     const { result = 'Valid', errorSummary = '', conditions = [] } = status
-    if (result === 'Valid' || errorSummary === '' || queried.has(name)) return []
+    if (result === 'Valid' || errorSummary === '') return []
     const since = conditions.find(({ status }) => status === 'False')?.lastTransitionTime
     return { process: name, ...(since && { since }), refused: errorSummary }
   })

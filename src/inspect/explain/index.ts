@@ -1,4 +1,4 @@
-export { allocatorOf, complaintOf, controllerTrouble } from './allocation.ts'
+export { allocatorOf, complaintOf, controllerTrouble, otherClass } from './allocation.ts'
 export { announcedFrom } from './announcers.ts'
 export { clusterFamilies } from './assumed-families.ts'
 export { lintCluster, namespaceAssumptions, withAssumedFields } from './assumed-fields.ts'
@@ -10,8 +10,10 @@ export {
   type Explanation,
   explainService,
   type StaleProcess,
+  staleProcesses,
+  unqueriedStates,
 } from './explain.ts'
-export { membersOf, whyDown } from './members.ts'
+export { membersOf, runningOnUnreadyNodes, whyDown } from './members.ts'
 export { nodeAgentsOf } from './node-agents.ts'
 export { awaitedKeyIn, pullErrorOf } from './pod-start.ts'
 export { whyIdle } from './processes.ts'

@@ -1,7 +1,7 @@
 /** Finds the nodes whose speaker can be working, from Pods and Nodes. */
 import type { NodeResource } from '../../api/index.ts'
 import type { Reason } from '../../core/reasons/reason.ts'
-import type { Cluster } from '../source/index.ts'
+import type { Answers, Cluster } from '../source/index.ts'
 import { podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'
 
@@ -31,6 +31,12 @@ export function membersOf({ pods, snapshot: { nodes = [] } }: Cluster): Members 
     present.delete(node.metadata.name)
   }
   return { nodes: speakers.length === 0 && absent.size === 0 ? undefined : present, absent }
+}
+
+/** The nodes that are not ready, and whose speaker the other speakers still hear. */
+export function runningOnUnreadyNodes(absent: Members['absent'], views: Answers['views']): string[] {
+  const isHeard = (node: string) => views.some(({ speaker }) => speaker.members?.includes(node))
+  return [...absent].flatMap(([node, { code }]) => (code === 'nodeNotReady' && isHeard(node) ? node : []))
 }
 
 export function whyDown({ metadata: { name }, status }: NodeResource): Reason | undefined {

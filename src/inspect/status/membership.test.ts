@@ -84,3 +84,26 @@ for (const [what, web, dns, failures] of OWNERS)
     for (const { services, nodes } of result.problems)
       assert.deepEqual([services.join(), nodes.join()], ['default/dns,default/web', 'n1,n2'])
   })
+
+function withUnreadyOwner(members: string[], ...objects: KubeObject[]): Promise<ClusterStatus> {
+  const unready = { ...node('n2'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }
+  const web = [service('web', '192.0.2.1'), announcement('ServiceL2Status', 'web', 'n2')]
+  const live = clusterWith(2, unready, ...web, ...objects)
+  live.podAnswer = () => aView('n1', { speaker: { members } })
+  return statusIn(live)
+}
+
+test('an owner that is not ready, and that other speakers hear, is the one problem of its Services', async () => {
+  const { problems, services } = await withUnreadyOwner(['n1', 'n2'])
+  assert.deepEqual(services[0]!.layer2, ['n2'])
+  assert.deepEqual(
+    problems.map(problem => [problem.status, problem.code, problem.nodes, problem.services]),
+    [['fail', 'speakerNotReady', ['n2'], ['default/web']]],
+  )
+})
+
+test('the status of a node that is not ready counts neither after a takeover, nor if nobody hears it', async () => {
+  const takenOver = await withUnreadyOwner(['n1', 'n2'], announcement('ServiceL2Status', 'web', 'n1'))
+  assert.deepEqual(takenOver.services[0]!.layer2, ['n1'])
+  assert.deepEqual((await withUnreadyOwner(['n1'])).services[0]!.layer2, [])
+})

@@ -3,7 +3,7 @@ import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { nodeRows } from './nodes.ts'
-import type { Observed, Rows } from './observed.ts'
+import { isSelected, type Observed, type Rows } from './observed.ts'
 import { poolRows } from './pools.ts'
 import type { ProblemRow } from './problem-row.ts'
 import { problemRows } from './problems.ts'
@@ -45,7 +45,7 @@ function withSeverity(services: readonly ServiceRow[], problems: readonly Proble
 export function rowsOf(observed: Observed, flags: Partial<AnnouncementOptions>, smooth: Smooth = rows => rows): Rows {
   const { cluster } = observed
   const sessions = sessionRows(cluster, observed.sessions ?? [])
-  const services = withScaling(smooth(serviceRows(cluster, sessions, flags.lbClass)), observed.scaling)
+  const services = withScaling(smooth(serviceRows(observed, sessions, flags.lbClass)), observed.scaling)
   return {
     services: selected(services, observed),
     pools: poolRows(cluster, services),
@@ -60,8 +60,7 @@ function selected(rows: readonly ServiceRow[], { cluster, selection = {} }: Obse
   if (namespace === undefined && labels === undefined) return rows
   const keys = new Set(
     cluster.services
-      .filter(({ metadata }) => (namespace ?? metadata.namespace) === metadata.namespace)
-      .filter(({ metadata }) => labels?.(metadata.labels ?? {}) ?? true)
+      .filter(({ metadata }) => isSelected(metadata, selection))
       .map(({ metadata }) => objectKey(metadata)),
   )
   return rows.filter(({ id }) => keys.has(id))

@@ -1,3 +1,4 @@
+import type { ObjectMeta } from '../../core/kubernetes/object.ts'
 import type { LabelTest } from '../../core/kubernetes/selector-text.ts'
 import type { Evidence } from '../diagnose/index.ts'
 import type { Answers, Cluster } from '../source/index.ts'
@@ -12,7 +13,12 @@ export interface Selection {
   readonly labels?: LabelTest
 }
 
-/** What was read. */
+export function isSelected(service: Pick<ObjectMeta, 'namespace' | 'labels'>, selection: Selection = {}): boolean {
+  const { namespace = service.namespace, labels } = selection
+  return namespace === service.namespace && (labels?.(service.labels ?? {}) ?? true)
+}
+
+/** What was read from the cluster and the speakers. */
 export interface Observed {
   readonly cluster: Cluster
   /** The answers of the speakers that were queried. */

@@ -12,13 +12,14 @@ import {
   VALIDATE,
 } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
-import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_QUERIED } from '../source/index.ts'
+import { allLeases, areUnread, type Cluster, misplacedReasons } from '../source/index.ts'
 import { isAboutAnnouncing, isControllerOnly } from './controller-only.ts'
 import { firewallProblems } from './firewall.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
 import { missingPoolProblems } from './missing-pools.ts'
 import { ndpProblems, outdatedProblems, proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
+import { classProblems } from './other-class.ts'
 import { hostProblems } from './other-hosts.ts'
 import { partlyAnnounced } from './own-addresses.ts'
 import type { PoolRow } from './pools.ts'
@@ -35,7 +36,7 @@ export const NEARLY_FULL_PERCENT = 90
 export function problemRows(observed: Observed, rows: Rows, options: ExplainOptions): ProblemRow[] {
   const byRouter = groupBy(rows.sessions, ({ router }) => router)
   const found = [
-    ...ofInstallation(observed),
+    ...ofInstallation(observed, rows.services),
     ...keyProblems(observed),
     ...firewallProblems(observed),
     ...proxyProblems(observed),
@@ -44,6 +45,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
     ...withoutSessions(rows, observed.cluster),
     ...serviceProblems(observed, rows.services, options),
+    ...classProblems(observed, options),
     ...ownerProblems(rows.services),
     ...partlyAnnounced(observed.cluster, rows.services, options),
     ...hostProblems(observed.cluster, rows.services),
@@ -57,17 +59,21 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
   return merged(isControllerOnly(observed) ? found.filter(problem => !isAboutAnnouncing(problem)) : found)
 }
 
-function ofInstallation({ cluster, clues }: Observed): Found[] {
-  const checks = checkInstallation({ cluster, clues, answers: NOT_QUERIED, isLive: true })
+function ofInstallation({ cluster, clues, answers }: Observed, services: readonly ServiceRow[]): Found[] {
+  // The permission to query speakers is optional, so their silence is no problem.
+  const answered = { views: answers?.views ?? [], silent: [] }
+  const checks = checkInstallation({ cluster, clues, answers: answered, isLive: true })
   const found = checks.flatMap(check => {
     // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
     if (check.check === 'speakers') return foundBy(check, 'speakers').map((one): Found => ({ ...one, status: 'fail' }))
     return foundBy(check, check.check === 'node-agent' ? 'speakers' : 'controller')
   })
-  return [...groupBy(found, ({ code }) => code).values()].map(([first, ...others]) => ({
-    ...first,
-    nodes: [first, ...others].flatMap(({ nodes = [] }) => nodes),
-  }))
+  return [...groupBy(found, ({ code }) => code)].map(([code, group]) => {
+    const nodes = group.flatMap(problem => problem.nodes ?? [])
+    const atRisk =
+      code === 'speakerNotReady' ? services.filter(row => row.layer2.some(node => nodes.includes(node))) : []
+    return { ...group[0], nodes, services: atRisk.map(({ id }) => id) }
+  })
 }
 
 function ofConfiguration(cluster: Cluster): Found[] {

@@ -11,8 +11,8 @@ import { FAMILY_NAMES, type Family } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'
 import { excerpt } from '../../core/text/excerpt.ts'
-import { membersOf } from '../explain/index.ts'
-import { type Cluster, lbClassOf } from '../source/index.ts'
+import { membersOf, runningOnUnreadyNodes } from '../explain/index.ts'
+import { type Answers, type Cluster, lbClassOf } from '../source/index.ts'
 import type { SessionRow } from './routers.ts'
 import { familyOfText, type NoRoute, SentRoutes } from './routes.ts'
 
@@ -43,7 +43,7 @@ export interface ServiceRow {
   readonly severity?: 'fail' | 'warn'
 }
 
-export const NOT_ANNOUNCED = 'no node announces it'
+export const NOT_ANNOUNCED = 'no ready node announces it'
 
 /** The Services of type LoadBalancer that this installation handles. */
 export function handledServices({ services, pods }: Cluster, lbClass: string | undefined): ServiceResource[] {
@@ -58,20 +58,24 @@ export function areAnnouncersKnown({ bgpStatuses, unread = [], missing = [] }: C
 
 /** Sorted by name. */
 export function serviceRows(
-  cluster: Cluster,
+  { cluster, answers }: { readonly cluster: Cluster; readonly answers?: Answers },
   sessions: readonly SessionRow[],
   lbClass: string | undefined,
 ): ServiceRow[] {
   const { l2Statuses, bgpStatuses } = cluster
-  const { nodes: members } = membersOf(cluster)
+  const { nodes: members, absent } = membersOf(cluster)
   const isWorking = (node: string) => members?.has(node) ?? true
   const [layer2, bgp] = [byService(l2Statuses, isWorking), byService(bgpStatuses, isWorking)]
+  // A node that is not ready may be unable to delete its status, so the status counts only until another node has one.
+  const unready = runningOnUnreadyNodes(absent, answers?.views ?? [])
+  const unreadyLayer2 = byService(l2Statuses, node => unready.includes(node))
   const isKnown = areAnnouncersKnown(cluster)
   const routes = new SentRoutes(cluster, sessions)
   const rows = handledServices(cluster, lbClass).map(service => {
     const id = objectKey(service.metadata)
     const statuses = bgp.get(id)
-    const row = rowOf(id, service, { layer2: nodesOf(layer2.get(id)), bgp: nodesOf(statuses) }, isKnown)
+    const owners = nodesOf(layer2.get(id) ?? unreadyLayer2.get(id))
+    const row = rowOf(id, service, { layer2: owners, bgp: nodesOf(statuses) }, isKnown)
     return statuses === undefined ? row : withSentRoutes(row, statuses, routes)
   })
   return rows.sort((a, b) => (a.id < b.id ? -1 : 1))

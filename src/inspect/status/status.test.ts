@@ -126,6 +126,18 @@ test('speakers that do not run are one failure, although the Services work', () 
   assert.equal(linesOf(result)[1], 'fail speakers: 2/4 ready')
 })
 
+test('a speaker that has crashed, or not loaded the configuration yet, is not said to refuse it', () => {
+  const stateOf = (name: string, state: object) =>
+    object('metallb.io/v1beta1', 'ConfigurationState', { name }, { status: state })
+  const crashed = [
+    node('n3'),
+    speakerPod('n3', 'Failed'),
+    stateOf('speaker-n3', { result: 'Invalid', errorSummary: 'no' }),
+  ]
+  assert.deepEqual(codesOf(status([...WORKING, ...crashed])), ['fail speakerDown'])
+  assert.deepEqual(codesOf(status([...WORKING, stateOf('speaker-n1', { result: 'Unknown' })])), [])
+})
+
 test('an invalid configuration is one problem, however many processes refuse it', () => {
   const refusing = ['controller', 'speaker-n1'].map(name =>
     object('metallb.io/v1beta1', 'ConfigurationState', { name }, { status: { result: 'Invalid', errorSummary: 'no' } }),

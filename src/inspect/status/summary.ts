@@ -1,4 +1,4 @@
-/** Answers "is everything fine?" in a few lines. */
+/** Sums up in a few lines what MetalLB and Kubernetes report. */
 import { counted } from '../../core/text/words.ts'
 import { type Status, worstOf } from '../diagnose/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
@@ -138,12 +138,14 @@ function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): Fac
   return [`${sessionsUp}/${sessions} established`, unknown, counted(routers.length, 'router')]
 }
 
-function servicesText(_cluster: Cluster, { services }: Rows): Facts {
-  if (services.length === 0) return []
+function servicesText(_cluster: Cluster, { services }: Rows, problems: readonly ProblemRow[]): Facts {
+  const ignored = problems.flatMap(problem => (problem.code === 'notOurService' ? problem.services : []))
+  const otherClass = ignored.length > 0 && `${ignored.length} of another class`
+  if (services.length === 0) return [otherClass]
   const announced = services.filter(({ problem, isUnknown }) => problem === undefined && !isUnknown)
   const unknown = notKnownText(services.filter(({ isUnknown }) => isUnknown))
   const idle = services.filter(({ isScaledToZero }) => isScaledToZero).length
-  return [`${announced.length}/${services.length} announced`, idle > 0 && `${idle} scaled to zero`, unknown]
+  return [`${announced.length}/${services.length} announced`, idle > 0 && `${idle} scaled to zero`, unknown, otherClass]
 }
 
 function assignedText(_cluster: Cluster, { services }: Rows): Facts {

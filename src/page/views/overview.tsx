@@ -1,4 +1,4 @@
-/** Answers "is everything fine?": the summary of `metallbctl status`, the problems, and the picture. */
+/** The summary of `metallbctl status`, the problems, and the picture. */
 import type { Model, Part } from '../../inspect/console/index.ts'
 import { Notes, Problems } from '../parts/problems.tsx'
 import { StatusIcon } from '../parts/status.tsx'
@@ -21,7 +21,8 @@ export function Overview({ model }: { readonly model: Model }) {
         <div>
           <h1>{headline}</h1>
           <p class="quiet">
-            <span>Mode: {mode}</span> <span>Version: {versions.join(', ') || 'not known'}</span>
+            <span>Mode: {mode}</span> <span>Version: {versions.join(', ') || 'not known'}</span>{' '}
+            <span>No traffic was sent: open a Service to test it.</span>
           </p>
         </div>
       </div>

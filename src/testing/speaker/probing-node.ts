@@ -66,7 +66,11 @@ export function node(changes: Partial<ProbeOptions> = {}) {
         return { destroy: () => {} } as Stream
       },
     },
-    client: { syn: async () => 'accepted', echo: async () => true, refusesDatagrams: async (_, port) => port === 5353 },
+    client: {
+      syn: async () => 'accepted',
+      echo: async () => true,
+      datagram: async (_, port) => (port === 5353 ? 'refused' : undefined),
+    },
     excludes: () => false,
     clock: new FakeClock(),
     routers: () => [ip('203.0.113.9')],

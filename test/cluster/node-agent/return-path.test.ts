@@ -126,7 +126,7 @@ describe('an asymmetric path', () => {
     const clients = (await reachAll()).map(answer => /client=(\S+)/.exec(answer)?.[1])
     assert.deepEqual(clients.slice(0, 4), ['192.168.10.11', 'fd00:192:168:10::11', '172.16.1.2', 'fd00:16:1::2'])
     await until(async () => (await logOfNode1()).includes('172.16.0.1 on eth1 (ipv4, from BGP peer)'), 'the next hop')
-    await until(async () => (await diagnose()).includes('are forwarded to the endpoints'), 'diagnose to pass the node')
+    await until(async () => (await diagnose()).includes('are forwarded to an endpoint'), 'diagnose to pass the node')
   })
 
   test('nodes and Pods still reach the Services', async () => {

@@ -105,17 +105,20 @@ export class LinuxClientProbe implements ClientProbe {
     }
   }
 
-  refusesDatagrams(address: Address, port: number): Promise<boolean> {
+  datagram(address: Address, port: number, payload: Uint8Array): ReturnType<ClientProbe['datagram']> {
     return new Promise(resolve => {
       const udp = createSocket(address.family === 'ipv4' ? 'udp4' : 'udp6')
-      const end = (isRefused: boolean) => {
+      const end = (reply?: Uint8Array | 'refused') => {
         timer.cancel()
-        udp.removeAllListeners('error').on('error', () => {})
-        udp.close(() => resolve(isRefused))
+        udp.removeAllListeners().on('error', () => {})
+        udp.close(() => resolve(reply))
       }
-      const timer = this.#clock.after(ANSWER_MS, () => end(false))
-      udp.once('error', error => end((error as NodeJS.ErrnoException).code === 'ECONNREFUSED'))
-      udp.connect(port, formatAddress(address), () => udp.send(new Uint8Array()))
+      const timer = this.#clock.after(ANSWER_MS, () => end())
+      udp.once('error', (error: NodeJS.ErrnoException) => end(error.code === 'ECONNREFUSED' ? 'refused' : undefined))
+      udp.once('message', end)
+      // A callback of `connect` would also run if there is no route, and `send` would then throw.
+      udp.once('connect', () => udp.send(payload))
+      udp.connect(port, formatAddress(address))
     })
   }
 

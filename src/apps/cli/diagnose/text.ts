@@ -27,9 +27,10 @@ export function diagnosisText(diagnosis: Diagnosis, layout: Layout = {}): string
 
 function linesOf({ status, label = '', text, isBrief }: Line, labelWidth: number, layout: Layout): string[] {
   const column = labelWidth + text.length - text.trimStart().length
-  const [first, ...rest] = wrapped(text, layout, column + (isBrief ? 4 : 2))
+  const indent = column + (text.startsWith('- ') ? 4 : 2)
+  const [first, ...rest] = wrapped(text, layout, indent + (isBrief ? 2 : 0))
   const line = `${status ? style(...MARKS[status]) : ' '} ${label.padEnd(column)}${first}`
-  return isBrief && rest.length > 0 ? [`${line} …`] : [line, ...rest.map(more => ' '.repeat(column + 2) + more)]
+  return isBrief && rest.length > 0 ? [`${line} …`] : [line, ...rest.map(more => ' '.repeat(indent) + more)]
 }
 
 export function diagnosisJson(diagnosis: Diagnosis): string {

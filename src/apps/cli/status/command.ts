@@ -1,4 +1,4 @@
-/** `metallbctl status`: whether everything works, and each problem with its cause. */
+/** `metallbctl status`: the problems that the cluster reports, each with its cause. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'

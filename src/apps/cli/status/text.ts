@@ -52,17 +52,16 @@ export function statusText(shown: Shown, layout: Layout): string {
     ...listed.flatMap(problem => ['', ...problemLines(problem, layout)]),
     ...(listed.length < problems.length ? ['', `and ${problems.length - listed.length} more: -o wide lists all`] : []),
     ...summary.notes.flatMap(note => ['', ...problemLines({ ...note, status: 'skipped', nodes: [] }, layout)]),
-    ...hintLines(problems),
+    '',
+    hintAbout(problems),
   ]
   return `${lines.join('\n')}\n`
 }
 
-/** `diagnose` also reads the Pods of a Service, and queries the speakers. */
-function hintLines(problems: readonly ProblemRow[]): string[] {
+/** A Service that is announced may still be unreachable, and only `diagnose` tests that. */
+function hintAbout(problems: readonly ProblemRow[]): string {
   const service = problems.find(({ status, services }) => status === 'fail' && services.length > 0)?.services[0]
-  return service === undefined
-    ? []
-    : ['', style(`More about a Service: metallbctl diagnose ${escapeControls(service)}`, 'dim')]
+  return `No traffic was sent. To test a Service: metallbctl diagnose ${escapeControls(service ?? 'NAMESPACE/NAME')}`
 }
 
 function field(mark: string, title: string, text: string): string {

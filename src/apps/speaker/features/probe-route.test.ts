@@ -89,7 +89,7 @@ function speakerFor(addresses: readonly string[], activeTests = true) {
     client: {
       syn: async ({ address }) => reach(address, 'accepted' as const),
       echo: async address => reach(address, true),
-      refusesDatagrams: async address => reach(address, false),
+      datagram: async address => reach(address, undefined),
     },
   })
   const get = async (query: string) => route(new URL(`https://localhost/${query}`))

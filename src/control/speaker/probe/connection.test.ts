@@ -60,10 +60,10 @@ const sliceOf = (addresses: string[], ports: EndpointSliceResource['ports']): En
 })
 
 test('a UDP endpoint is open unless its host refuses, and other protocols are not tried', async () => {
-  const ports = [{ port: 53, protocol: 'UDP' }, { port: 9, protocol: 'SCTP' }, { protocol: 'TCP' }]
+  const ports = [{ name: 'syslog', port: 514, protocol: 'UDP' }, { port: 9, protocol: 'SCTP' }, { protocol: 'TCP' }]
   const endpointSlices = [sliceOf(['10.0.0.1'], ports), sliceOf(['10.0.0.2'], undefined)]
   assert.deepEqual((await connectionsOf({ endpointSlices })).slice(2), [
-    { address: '10.0.0.1', port: 53, protocol: 'UDP', to: 'endpoint', isOpen: true },
+    { address: '10.0.0.1', port: 514, protocol: 'UDP', to: 'endpoint', isOpen: true },
   ])
 })
 

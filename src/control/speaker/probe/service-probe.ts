@@ -1,6 +1,6 @@
 /**
- * Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests and pings, and
- * opens TCP connections.
+ * Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, pings and
+ * UDP datagrams, and opens TCP connections.
  */
 
 import { parseService } from '../../../api/kubernetes/index.ts'

@@ -4,6 +4,7 @@ import { type Address, formatAddress, parseAddress, sameAddress } from '../../..
 import type { Service } from '../../../core/kubernetes/service.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
 import { tryConnection } from './connection.ts'
+import { DNS_PORT, DNS_QUERY, isDnsReply } from './dns.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
 import { defaultGatewayFor, SHORT } from './reach.ts'
@@ -11,18 +12,25 @@ import { defaultGatewayFor, SHORT } from './reach.ts'
 /** The maximum number of connections of one probe. */
 export const MAX_CONNECTIONS = 64
 
-type Target = Omit<Connection, 'isOpen' | 'why'>
+/** A query or its reply may be lost. */
+const DNS_ATTEMPTS = 3
 
-export async function tryTarget(target: Target, options: ProbeOptions): Promise<Connection> {
+const UDP_REFUSED = { isOpen: false, why: 'nobody listens on this UDP port' }
+
+interface Target extends Omit<Connection, 'isOpen' | 'why'> {
+  readonly isDns?: boolean
+}
+
+export async function tryTarget({ isDns, ...target }: Target, options: ProbeOptions): Promise<Connection> {
   const { client, network } = options
   const address = parseAddress(target.address)
-  const closed = (why: string) => ({ ...target, isOpen: false, why })
   const connection = { ...target, isOpen: true }
-  if (address === undefined) return closed('is not an IP address')
-  if (target.protocol === 'UDP')
-    return (await client.refusesDatagrams(address, target.port))
-      ? closed('nobody listens on this UDP port')
-      : connection
+  if (address === undefined) return { ...target, isOpen: false, why: 'is not an IP address' }
+  if (isDns) return { ...connection, ...(await queryDns(address, target.port, options)) }
+  if (target.protocol === 'UDP') {
+    const reply = await client.datagram(address, target.port, new Uint8Array())
+    return reply === 'refused' ? { ...target, ...UDP_REFUSED } : connection
+  }
   const [by, gateway] = [network.routeTo(address), network.gatewayTo(address)]
   const { reaction, ...failure } = await tryConnection({ address, port: target.port }, by !== undefined, options)
   if (target.to !== 'endpoint') return { ...target, isOpen: reaction !== undefined, ...failure }
@@ -33,7 +41,16 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
   return { ...routed, ...(await sizesFor(network.mtuOf(by ?? ''), length => client.echo(address, length))) }
 }
 
-/** What tells a missing route from a filter for the port. */
+async function queryDns(endpoint: Address, port: number, { client }: ProbeOptions): Promise<Partial<Connection>> {
+  for (let attempt = 0; attempt < DNS_ATTEMPTS; attempt++) {
+    const reply = await client.datagram(endpoint, port, DNS_QUERY)
+    if (reply === 'refused') return UDP_REFUSED
+    if (reply !== undefined && isDnsReply(reply)) return { answersDns: true }
+  }
+  return { answersDns: false }
+}
+
+/** A ping and the node's route tell a missing route from a filter for the port. */
 async function pathTo(endpoint: Address, { network, client }: ProbeOptions): Promise<Partial<Connection>> {
   const [own, usual] = [network.gatewayTo(endpoint), defaultGatewayFor(endpoint, network)]
   return {
@@ -45,12 +62,14 @@ async function pathTo(endpoint: Address, { network, client }: ProbeOptions): Pro
 
 /** The endpoints, and the Service's addresses, which kube-proxy forwards to them: only TCP shows whether it does. */
 export function targetsOf(
-  { endpointSlices, forbidden = [], connectTo }: ProbeSubject,
+  { service, endpointSlices, forbidden = [], connectTo }: ProbeSubject,
   { clusterIPs, ingress, ports }: Service,
   node: string,
 ): Target[] {
+  // A DNS server without privileges has another target port. An EndpointSlice names its ports as the Service does.
+  const dnsPortNames = (service.spec?.ports ?? []).flatMap(({ name = '', port }) => (port === DNS_PORT ? name : []))
   const endpoints: Target[] = endpointSlices.flatMap(slice =>
-    (slice.ports ?? []).flatMap(({ port, protocol = 'TCP' }) =>
+    (slice.ports ?? []).flatMap(({ name = '', port, protocol = 'TCP' }) =>
       port === undefined || (protocol !== 'TCP' && protocol !== 'UDP')
         ? []
         : parseEndpoints(slice)
@@ -59,7 +78,7 @@ export function targetsOf(
               address: addresses[0]!,
               port,
               to: 'endpoint' as const,
-              ...(protocol === 'UDP' && { protocol }),
+              ...(protocol === 'UDP' && { protocol, isDns: port === DNS_PORT || dnsPortNames.includes(name) }),
               ...(nodeName && { on: nodeName }),
             })),
     ),

@@ -147,3 +147,7 @@ export function looseRpFilter(name: string, interfaces: readonly FacingInterface
   const { lacksIpv4 } = interfaces.find(one => one.name === name) ?? {}
   return lacksIpv4 ? `${setting}=0 net.ipv4.conf.all.rp_filter=0` : `${setting}=2`
 }
+
+export const CLASS_ADVICE =
+  'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, ' +
+  'or set neither; to change that field, create the Service anew'

@@ -1,4 +1,5 @@
 /** What is left to test when everything inside the cluster works: the client and the router. */
+import { DNS_PORT } from '../../../control/speaker/probe/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import { internalAddresses } from '../collect/probers.ts'
 import {
@@ -12,14 +13,6 @@ import {
 import { returnedTrips } from '../path/clients.ts'
 import { macOfAddress, protocolOf } from '../path/neighbor-answers.ts'
 import { notPassedOn } from './communities.ts'
-
-export function captureOn(subject: ServiceSubject): string {
-  const [node = 'NODE'] = announcingNodes(subject)
-  const { ip = 'ADDRESS', port } = clientPathOf(subject)
-  const command = `tcpdump -n -i any host ${ip} and port ${port}`
-  const flags = subject.client === undefined ? '--client or --wait-for-client' : '--wait-for-client'
-  return `if a client gets no answer, test its path with ${flags}, or on ${node} with ${command}`
-}
 
 /** A line for each test, with the values to expect and the command that shows them. */
 export function outsideOf(subject: ServiceSubject): string[] {
@@ -110,6 +103,8 @@ function filtersByPort(subject: ServiceSubject): string[] {
 /** What can fail although a connection is made. */
 function application(subject: ServiceSubject): string {
   const { ip, port, protocol } = clientPathOf(subject)
+  if (subject.service.spec?.ports?.some(({ port }) => port === DNS_PORT))
+    return `the DNS server must answer the client's subnet, and reach its upstream servers: dig @${ip} NAME`
   const curl = `, curl -v --noproxy '*' ${ip.includes(':') ? `[${ip}]` : ip}:${port}`
   return (
     `the client must use ${protocol} to ${ip} port ${port}, with no proxy or old DNS entry, and speak what the ` +

@@ -160,7 +160,7 @@ test('about a node only its speaker is asked, and about the kernel only if that 
   const { live, speakers, asked } = running()
   assert.equal(
     (await aboutNode(live, 'n2', false)).checks.at(-1)?.summary,
-    'it accepts packets of clients on eth0, and forwards them',
+    'its kernel settings allow forwarding on eth0; no packet was sent',
   )
   await aboutNode(live, 'n2', true)
   const state = `${STATE}?generations=true`

@@ -2,7 +2,7 @@
 import type { PolicyRule } from '../../../api/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import type { Backend } from '../evidence.ts'
-import { hasLocalPolicy, isInRange, slicesOf, type Tests } from '../facts.ts'
+import { hasLocalPolicy, isInRange, realClientAdvice, slicesOf, type Tests } from '../facts.ts'
 import type { Details } from '../finding.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
 import { type Tested, testedIn } from './tested-endpoints.ts'
@@ -72,9 +72,8 @@ export function aboutPolicy(policies: readonly string[], loss: Loss, subject: Te
   }
 }
 
-export function withClientAdvice(fix: string, { status }: Loss, { client }: Tests): string {
-  const flag = client === undefined ? '--client' : '--wait-for-client'
-  return status === 'unknown' ? `test a real client with ${flag}; if it fails too, ${fix}` : fix
+export function withClientAdvice(fix: string, { status }: Loss, subject: Tests): string {
+  return status === 'unknown' ? `${realClientAdvice(subject)}; if the client fails too, ${fix}` : fix
 }
 
 function letsIn({ from, ports }: PolicyRule, { source, protocol, port = 0 }: Packet, backend: Backend): boolean {

@@ -114,3 +114,13 @@ for (const [name, checks, cause, effects, others] of cases)
     assert.deepEqual([verdict.problem, verdict.effects, verdict.others], [cause, effects, others])
     assert.equal(verdict.phase, PROBLEMS.get(cause)!.phase)
   })
+
+test('a known fault of a node outranks only guesses, and only those about that node', () => {
+  const known: Check = { ...checkOf('warn speakerNotReady n1'), isNodeFault: true }
+  const guess = (text: string) => ({ ...checkOf(text), candidates: [{ cause: 'a filter', test: 'it has a rule' }] })
+  const headlineWith = (failure: Check) => verdictOf([known, failure]).problem
+  assert.equal(headlineWith(guess('fail silentNodeDrops n1')), 'speakerNotReady')
+  assert.equal(headlineWith(guess('fail silentNodeDrops n2')), 'silentNodeDrops')
+  assert.equal(headlineWith(guess('fail endpointClosed n1')), 'endpointClosed')
+  assert.equal(headlineWith(checkOf('fail arpFiltered n1')), 'arpFiltered')
+})

@@ -123,6 +123,8 @@ function explains(cause: Check, effect: Check): boolean {
   if (effect.isTimeout && rowOf(cause)?.affects?.includes('timeouts')) return true
   if (cause.breaks && effect.breaks) return explainsOnPath(cause, effect, precedes(cause, effect))
   if (rowOf(cause) === undefined || !rowOf(effect)?.isSymptom) return false
+  // The candidates of the phase `endpoints` are guesses about a Pod, and not about its node.
+  if (cause.isNodeFault && effect.candidates && effect.node === cause.node && effect.phase !== 'endpoints') return true
   if (affects(cause, effect)) return precedes(cause, effect) || !affects(effect, cause)
   if (!hurtsClients(cause) || affects(effect, cause)) return false
   if (rowOf(effect)!.stage === 'client') return rowOf(cause)!.stage !== 'client' || precedes(cause, effect)

@@ -46,7 +46,7 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
       ...labelled(isHealthy ? 'Seen' : 'Cause', cause),
       ...labelled('Path', (isVerbose || path?.disposition === 'lost') && path?.stops.map(stopText).join(' → ')),
       ...labelled('Also on', shortList(alsoOn)),
-      ...labelled('Next', (isVerbose || !isHealthy) && fix),
+      ...labelled('Next', !isHealthy && fix),
       ...candidates
         .slice(0, limit)
         .flatMap((one, index) => labelled(index ? 'Or' : 'Possibly', `${one.cause} (if ${one.test})`)),
@@ -62,9 +62,8 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
     }),
     notes: [
       ...labelled('No permission', unread.length > 0 && `to list ${unread.join(', ')}`),
-      ...(isVerbose
-        ? outside.map((text, index) => ({ label: index ? '' : 'Check outside', text: `- ${text}` }))
-        : labelled('Still failing?', outside.length > 0 && 'try --client ADDRESS, --wait-for-client or --verbose')),
+      ...outside.map((text, index) => ({ label: index ? '' : 'Not tested', text: `- ${text}` })),
+      ...labelled('Next', isHealthy && fix),
     ],
   }
 }

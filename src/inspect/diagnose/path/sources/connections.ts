@@ -15,6 +15,8 @@ function toEndpoint(connection: Connection, from: string, subject: Tests): Obser
   const isLocal = on === from
   // With the policy Local, clients reach an endpoint only through its own node.
   if (hasLocalPolicy(subject) && on !== undefined && !isLocal) return undefined
+  // Silence on UDP shows neither that the datagram has arrived, nor that it was lost.
+  if (protocol === 'UDP' && isOpen && !connection.answersDns) return undefined
   const isEntry = announcingNodes(subject).includes(from)
   const flow = {
     test: isLocal ? 'local' : 'remote',

@@ -8,7 +8,7 @@ import { shortList } from '../../../../core/text/words.ts'
 import { complaintOf } from '../../../explain/index.ts'
 import { parsedConfig } from '../../../source/index.ts'
 import { externalIPsInPools } from '../../../validate/index.ts'
-import { adviceAgainst } from '../../causes/advice.ts'
+import { adviceAgainst, CLASS_ADVICE } from '../../causes/advice.ts'
 import { logEvidence, shortLine, wholeLine } from '../../causes/daemon-errors.ts'
 import { refused, withoutAddress } from '../../causes/no-address.ts'
 import { controllerComplaints } from '../../causes/processes.ts'
@@ -88,14 +88,10 @@ export const ALLOCATION = defineProblems([
     service(subject) {
       const { notHandled, summary } = withoutAddress(subject) ?? {}
       if (notHandled === undefined) return undefined
-      return fail('the Service has no address', {
+      return fail(addressesOf(subject).length > 0 ? 'MetalLB ignores the Service' : 'the Service has no address', {
         cause: notHandled === 'notLoadBalancer' ? `it ${summary}` : summary,
         reason: notHandled,
-        fix:
-          notHandled === 'otherLoadBalancerClass'
-            ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, ' +
-              'or set neither; to change that field, create the Service anew'
-            : adviceAgainst(notHandled),
+        fix: notHandled === 'otherLoadBalancerClass' ? CLASS_ADVICE : adviceAgainst(notHandled),
       })
     },
   },

@@ -216,9 +216,10 @@ function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: re
   ].join(', and ')
   const refusals = routed.length > 0 ? causesIn(subject, 'bgp') : []
   const evidence = refusals.map(({ node, text }) => `${node} does not: ${text}`)
-  const isReported = owners.some(node => subject.explained?.reported.includes(node))
-  if (isReported || [...layer2, ...bgp].some(({ announces, by }) => announces && by === 'speaker'))
+  if ([...layer2, ...bgp].some(({ announces, by }) => announces && by === 'speaker'))
     return pass(`announced ${how}`, { evidence })
+  if (owners.some(node => subject.explained?.reported.includes(node)))
+    return pass(`announced ${how}, as its ServiceL2Status says`, { evidence })
   return subject.answers.silent.length > 0
     ? unconfirmed(`it should be announced ${how}, but no speaker confirms that`, subject, { evidence })
     : pass(`announced ${how} (calculated, no speaker was queried)`, { evidence })

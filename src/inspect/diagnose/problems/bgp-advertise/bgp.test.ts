@@ -137,7 +137,7 @@ testPhase('bgp-advertise', [
     SHOW,
   ],
 
-  ['the session is up', () => aboutPeer({ bfd: bfd('up') }), `pass ${WHO} is up, and the peer gets 1 route`],
+  ['the session is up', () => aboutPeer({ bfd: bfd('up') }), `pass ${WHO} is up, and the peer is sent 1 route`],
   [
     'no node has it',
     () => aboutPeer({ name: 'other' }),

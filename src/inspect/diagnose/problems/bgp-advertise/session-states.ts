@@ -80,5 +80,5 @@ function notReported(session: Session): Finding[] {
 function working(session: Session): Finding[] {
   const { name, node, state, bfd = 'up', neighbor } = session
   if (state !== 'established' || isDown(session) || bfd !== 'up' || isPartlySent(session)) return []
-  return [pass(`${name} is up, and the peer gets ${counted(neighbor!.prefixesSent, 'route')}`, { node })]
+  return [pass(`${name} is up, and the peer is sent ${counted(neighbor!.prefixesSent, 'route')}`, { node })]
 }

@@ -140,6 +140,6 @@ testPhase('configuration', [
   [
     'the controller has the newest',
     () => aboutConfig(undefined, states('Valid', 'controller')),
-    'pass in-force: controller uses the newest one, as its ConfigurationState says',
+    'pass in-force: controller has a valid one, as its ConfigurationState says',
   ],
 ])

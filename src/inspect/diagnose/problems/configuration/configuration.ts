@@ -3,7 +3,7 @@ import { groupBy } from '../../../../core/collections/sets.ts'
 import { formatProblem } from '../../../../core/config/index.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../../speaker-api/index.ts'
-import { lintCluster } from '../../../explain/index.ts'
+import { lintCluster, staleProcesses, unqueriedStates } from '../../../explain/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'
 import { adviceOnSecrets, CATCH_UP } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'
@@ -131,11 +131,9 @@ export const CONFIGURATION = defineProblems([
           fix: CORRECT,
         })
       }),
-      ...notQueried(subject)
-        .filter(({ result }) => result !== 'Valid')
-        .map(({ name, errorSummary }) =>
-          fail(`${name} refuses the newest configuration`, { cause: errorSummary, fix: CORRECT }),
-        ),
+      ...staleProcesses(subject.cluster, subject.speakers).map(({ process, refused }) =>
+        fail(`${process} refuses the newest configuration`, { cause: refused, fix: CORRECT }),
+      ),
     ],
   },
   {
@@ -162,7 +160,7 @@ export const CONFIGURATION = defineProblems([
   },
   {
     check: 'in-force',
-    node: subject => stateOf(subject) && pass('it uses the newest configuration'),
+    node: subject => (stateOf(subject)?.configuration.since ? pass('it uses the newest configuration') : undefined),
   },
   {
     check: 'processes',
@@ -175,9 +173,10 @@ export const CONFIGURATION = defineProblems([
           if (since === undefined || refused !== undefined || missedBy(status, subject.cluster).length > 0) return []
           return pass(`speaker-${node} uses the newest one, since ${since}`)
         }),
-        ...notQueried(subject)
-          .filter(({ result }) => result === 'Valid')
-          .map(({ name }) => pass(`${name} uses the newest one, as its ConfigurationState says`)),
+        ...unqueriedStates(subject.cluster, subject.speakers).flatMap(({ metadata: { name }, status }) => {
+          if (status?.result === 'Valid') return pass(`${name} has a valid one, as its ConfigurationState says`)
+          return status?.errorSummary ? [] : unknown(`${name} has not reported a configuration yet`)
+        }),
       ].map(found => ({ ...found, check: 'in-force' })),
   },
   {
@@ -253,11 +252,4 @@ function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: 
 
 function answered({ speakers }: ConfigSubject): { node: string; status: ConfigStatus }[] {
   return speakers.flatMap(({ node, status }) => (status instanceof Error ? [] : { node, status }))
-}
-
-/** What processes that were not queried, as the controller, have written into their ConfigurationStates. */
-function notQueried({ cluster: { configurationStates = [] }, speakers }: ConfigSubject) {
-  return configurationStates
-    .filter(({ metadata }) => !speakers.some(({ node }) => metadata.name === `speaker-${node}`))
-    .map(({ metadata: { name }, status: { result = 'Valid', errorSummary } = {} }) => ({ name, result, errorSummary }))
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../../testing/inspect/diagnosis.ts'
 import { service, slice } from '../../../../testing/kubernetes/cluster-objects.ts'
 
-const ANSWERS = 'pass answer: 1 endpoint answers'
+const ANSWERS = 'pass answer: 1 endpoint accepts connections'
 const ENDPOINT = 'answer @n2: the endpoint 10.0.0.1 port 8080 on n2'
 const NETWORK = /^next: run tcpdump -n -i any host 10.0.0.1 on .*n3 and n2/
 const LOOK_AT_POD = 'next: see whether the endpoint listens on port 8080'
@@ -45,7 +45,13 @@ const withPorts = (port: object, names: string[], changes: object = {}) =>
 
 testPhase('endpoints', [
   ['one answers', () => aboutService(probed()), ANSWERS],
-  ['two answer', () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }), 'pass answer: 2 endpoints answer'],
+  ['two ports of one endpoint count once', () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }), ANSWERS],
+  [
+    'silence on UDP is not a test, also on port 53 with speakers up to 0.4.0',
+    () => fromAll(TO.endpoint, { ...TO.endpoint, port: 53, protocol: 'UDP' }),
+    ANSWERS,
+    'skipped answer: UDP port 53 was not tested: a server need not answer an empty datagram',
+  ],
   ['nobody probed', () => aboutService(), 'skipped answer: only the speakers of a running cluster can test it'],
   [
     'no speaker can probe',
@@ -86,7 +92,7 @@ testPhase('endpoints', [
   [
     'with policy Local only its own node counts',
     () => cutOff(['n1', 'n3'], { objects: { service: service('web', IP, { externalTrafficPolicy: 'Local' }) } }),
-    'pass answer: 1 endpoint answers',
+    'pass answer: 1 endpoint accepts connections',
   ],
   [
     'large packets are lost',

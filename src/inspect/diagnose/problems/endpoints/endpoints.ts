@@ -1,8 +1,8 @@
 /** Problems of the endpoints: they do not answer, on their own node or from others. */
 import { excerpt } from '../../../../core/text/excerpt.ts'
-import { shortList } from '../../../../core/text/words.ts'
+import { counted, shortList } from '../../../../core/text/words.ts'
 import { endpointsOf, hasLostItsPod, notProbed, type ServiceSubject } from '../../facts.ts'
-import { type Details, pass, skipped, unknown } from '../../finding.ts'
+import { type Details, type Finding, pass, skipped, unknown, warn } from '../../finding.ts'
 import { lossProblem, sendersOf } from '../../path/losses.ts'
 import { aboutSizes } from '../../path/mtu.ts'
 import { routeAdvice } from '../../path/pod-network.ts'
@@ -74,6 +74,22 @@ export const ENDPOINTS = defineProblems([
     },
   }),
   {
+    code: 'dnsUnanswered',
+    check: 'answer',
+    seen: "an endpoint of UDP port 53 does not reply to a node's DNS queries",
+    anchor: GUIDE.traffic,
+    isSymptom: true,
+    service: subject =>
+      testedIn(subject).flatMap(({ place, node, tried, answered }) => {
+        const senders = tried.filter(({ answersDns }) => answersDns === false).map(({ from }) => from)
+        if (senders.length === 0 || answered.length === 0) return []
+        return warn(`${place} does not answer DNS queries from ${shortList(senders)}`, {
+          node,
+          fix: "if dig on a client fails too, read the server's log, and let it answer other subnets than its own",
+        })
+      }),
+  },
+  {
     check: 'answer',
     after: ['port', 'large-packets'],
     service(subject) {
@@ -82,9 +98,8 @@ export const ENDPOINTS = defineProblems([
       if (all.length === 0 && untestedIn(subject).length > 0) return undefined
       if (all.length === 0)
         return skipped(endpointsOf(subject).length > 0 ? 'no endpoint could be tested' : 'there is no endpoint to test')
-      const { length } = all.filter(({ answered }) => answered.length > 0)
-      if (length === 0) return skipped('no connection of a node has reached an endpoint')
-      return pass(length === 1 ? '1 endpoint answers' : `${length} endpoints answer`)
+      const open = all.filter(({ answered }) => answered.length > 0)
+      return open.length > 0 ? aboutOpen(open) : skipped('no connection of a node has reached an endpoint')
     },
   },
   {
@@ -105,6 +120,20 @@ export const ENDPOINTS = defineProblems([
     },
   },
 ])
+
+function aboutOpen(open: readonly Tested[]): Finding[] {
+  const tcp = open.filter(({ protocol }) => protocol === 'TCP')
+  const dns = open.filter(({ tried }) => tried.some(({ answersDns }) => answersDns))
+  const silent = open.filter(tested => !tcp.includes(tested) && !dns.includes(tested))
+  const count = (ports: readonly Tested[], verb: string) =>
+    counted(new Set(ports.map(({ address }) => address)).size, `endpoint ${verb}s`, `endpoints ${verb}`)
+  const untested = `UDP port ${shortList([...new Set(silent.map(({ port }) => `${port}`))])} was not tested`
+  return [
+    tcp.length > 0 && pass(`${count(tcp, 'accept')} connections`),
+    dns.length > 0 && pass(`${count(dns, 'answer')} DNS queries of nodes`),
+    silent.length > 0 && skipped(untested, { cause: 'a server need not answer an empty datagram', isUntested: true }),
+  ].filter(finding => finding !== false)
+}
 
 function aboutClosed(closed: Tested, subject: ServiceSubject): Details {
   const { pod, address, port, node, tried, own } = closed

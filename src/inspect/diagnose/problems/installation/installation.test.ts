@@ -119,7 +119,10 @@ testPhase('installation', [
   ],
   [
     'a dead node is named once',
-    () => aboutService({ objects: { n3: dead }, views: VIEWS.slice(0, 2), silent: [unreachable('n3')] }),
+    () => {
+      const views = VIEWS.slice(0, 2).map(view => ({ ...view, speaker: { ...view.speaker, members: ['n1', 'n2'] } }))
+      return aboutService({ objects: { n3: dead }, views, silent: [unreachable('n3')] })
+    },
     CONTROLLER,
     'warn speakers @n3 #nodeNotReady: the speaker on n3 is not working: Node n3 is not ready',
     START_N3,

@@ -43,6 +43,7 @@ export const SILENT_SPEAKERS = defineProblems([
         return warn(`the speaker on ${node} learns of no changes from the API server`, {
           cause: shortLine(said.at(-1)!),
           node,
+          isNodeFault: true,
           evidence: logEvidence(said),
           fix: apiServerAdvice(node),
         })

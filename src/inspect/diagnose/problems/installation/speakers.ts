@@ -72,7 +72,7 @@ export const SPEAKERS = defineProblems([
   {
     code: 'speakerNotReady',
     check: 'speakers',
-    seen: 'a speaker runs, but its Pod is not ready',
+    seen: 'a speaker runs, but its Pod or its node is not ready',
     anchor: GUIDE.running,
     isSymptom: true,
     cluster: gathered => notReady(gathered).filter(({ node }) => !isFrrDown(node!, gathered.cluster)),
@@ -155,8 +155,9 @@ function notReady(gathered: Gathered) {
   return [...membersOf(gathered.cluster).absent]
     .filter(([node]) => running.includes(node))
     .map(([node, reason]) =>
-      warn(`the speaker on ${node} runs, but is not ready`, {
+      warn(`the speaker on ${node} runs, but ${reason.code === 'nodeNotReady' ? 'its node ' : ''}is not ready`, {
         node,
+        ...(reason.code === 'nodeNotReady' && { impact: 'it may attract traffic for Pods that are gone' }),
         ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)),
       }),
     )
@@ -179,6 +180,7 @@ function whyDown(node: string, reason: Reason, known: Known): Details {
   return {
     cause: `${reason.object?.kind} ${reason.object?.name} ${reason.message}`,
     reason: reason.code,
+    isNodeFault: true,
     fix: `start ${node} or repair its network: kubectl describe node ${node}`,
   }
 }

@@ -124,7 +124,10 @@ export const CAPTURED_CONNECTIONS = defineProblems([
 /** A loss is only a warning if other clients are served. */
 function adviceFor({ status }: Loss, fix: string, subject: ServiceSubject): Details {
   const isAmbiguous = status === 'warn' || (status === 'unknown' && hasMissedPackets(subject))
-  return { fix: isAmbiguous ? 'name one client with --client ADDRESS' : fix, evidence: requestLines(subject) }
+  return {
+    fix: isAmbiguous && !subject.client ? 'name one client with --client' : fix,
+    evidence: requestLines(subject),
+  }
 }
 
 /** A speaker reads the filter only on the interfaces on which it expects clients. */

@@ -1,7 +1,7 @@
 /** Problems that only a real connection of `--client` shows, because NAT and firewalls decide by its first packet. */
 import { shortList } from '../../../../core/text/words.ts'
 import { clientPathOf } from '../../causes/outside.ts'
-import { isLetIn, type ServiceSubject, sourceRanges } from '../../facts.ts'
+import { isLetIn, realClientAdvice, type ServiceSubject, sourceRanges } from '../../facts.ts'
 import { type Candidate, pass, unknown } from '../../finding.ts'
 import { capturedConnections, portWithoutReset, returnedTrips } from '../../path/clients.ts'
 import { lossProblem } from '../../path/losses.ts'
@@ -65,7 +65,7 @@ export const CLIENT_CONNECTIONS = defineProblems([
         `${nameOf(subject)} cannot connect to ${loss.address} port ${loss.port}` +
         (returnedTrips(subject).length > 0 ? ', although its pings arrive' : ''),
       cause: loss.why,
-      fix: 'repeat this with --wait-for-client, and connect while it waits',
+      fix: realClientAdvice(subject),
       candidates: causesOf(loss, subject),
     }),
   }),
@@ -82,7 +82,7 @@ export const CLIENT_CONNECTIONS = defineProblems([
       const summary =
         `the Service lets in only ${rangesOf(subject)}, ` +
         `and NAT on a router may give the client ${client} another address`
-      return unknown(summary, { fix: 'run this on the client, or with --wait-for-client and without --client' })
+      return unknown(summary, { fix: `${realClientAdvice(subject)} (without --client, to see any source)` })
     },
   },
   {

@@ -4,7 +4,7 @@ import { shortList } from '../../../../core/text/words.ts'
 import type { ClientPath, NodeFacts } from '../../../../speaker-api/index.ts'
 import { looseRpFilter } from '../../causes/advice.ts'
 import { nodeWith } from '../../collect/probers.ts'
-import { addressesOf, isInRange, isLetIn, type ServiceSubject, sourceRanges } from '../../facts.ts'
+import { addressesOf, isInRange, isLetIn, realClientAdvice, type ServiceSubject, sourceRanges } from '../../facts.ts'
 import { type Finding, fail, skipped, unknown, warn } from '../../finding.ts'
 import { capturedConnections, severityOn } from '../../path/clients.ts'
 import { entries, reachOfAll } from '../../path/entry-nodes.ts'
@@ -127,8 +127,7 @@ export const CLIENTS = defineProblems([
         return undefined
       const cause = `the return path on ${shortList(nodes)} routes only the replies to real connections`
       if (client === undefined) return skipped('the path of clients was not tested', { cause, isUntested: true })
-      const fix = 'run this on the client; or repeat it with --wait-for-client, and connect from the client'
-      return unknown(`the path of client ${client} was not tested`, { cause, fix })
+      return unknown(`the path of client ${client} was not tested`, { cause, fix: realClientAdvice(subject) })
     },
   },
   {

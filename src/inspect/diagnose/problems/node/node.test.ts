@@ -20,7 +20,7 @@ import {
 import { service, slice } from '../../../../testing/kubernetes/cluster-objects.ts'
 import type { Attempt } from '../../collect/probers.ts'
 
-const FORWARDS = 'pass forwarding: packets are forwarded to the endpoints by n1'
+const FORWARDS = 'pass forwarding: test packets are forwarded to an endpoint by n1'
 const UNTESTED = 'skipped forwarding: no test packet was followed to an endpoint'
 const NOT_FORWARDING = [
   'fail forwarding @n1: n1 does not forward packets that arrive on eth0',
@@ -243,7 +243,7 @@ testPhase('node', [
   [
     'it forwards',
     () => kernel({ interfaces: [ETH0, { ...ETH0, name: 'eth1', carrier: false }] }),
-    'pass forwarding: it accepts packets of clients on eth0, eth1 (no carrier), and forwards them',
+    'pass forwarding: its kernel settings allow forwarding on eth0, eth1 (no carrier); no packet was sent',
   ],
   ['forwarding is off', () => kernel({ interfaces: [{ ...ETH0, isForwarding: false }] }), ...NOT_FORWARDING],
   ['rp_filter drops some clients', () => kernel(filtered), /^warn return-path @n1 #reversePathFilter/, ADD_ROUTE],

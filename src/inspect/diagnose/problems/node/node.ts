@@ -104,14 +104,14 @@ export const NODE = defineProblems([
       const passed = pathOf(subject).observations.filter(isForwarded)
       const nodes = announcingNodes(subject).filter(node => passed.some(({ through }) => through === node))
       if (nodes.length === 0) return skipped('no test packet was followed to an endpoint', { isUntested: true })
-      return pass(`packets are forwarded to the endpoints by ${shortList(nodes)}`)
+      return pass(`test packets are forwarded to an endpoint by ${shortList(nodes)}`)
     },
     node({ facts }) {
       if (facts === undefined) return undefined
       if (facts instanceof Error)
         return unknown(`its speaker cannot be queried about the kernel`, { cause: facts.message, ...remedyOf(facts) })
       const names = facts.interfaces.map(({ name, carrier }) => `${name}${carrier ? '' : ' (no carrier)'}`)
-      return pass(`it accepts packets of clients on ${names.join(', ')}, and forwards them`)
+      return pass(`its kernel settings allow forwarding on ${names.join(', ')}; no packet was sent`)
     },
   },
 ])

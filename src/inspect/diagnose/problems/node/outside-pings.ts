@@ -2,7 +2,7 @@
 import type { Rejection } from '../../../../ports/index.ts'
 import { notPassedOn } from '../../causes/communities.ts'
 import { nodeWith } from '../../collect/probers.ts'
-import { isInRange, layer2Nodes, probeOn, type ServiceSubject } from '../../facts.ts'
+import { isInRange, layer2Nodes, probeOn, realClientAdvice, type ServiceSubject } from '../../facts.ts'
 import { type Candidate, fail, pass, unknown } from '../../finding.ts'
 import { capturedConnections, isClientReached, portWithoutReset, returnedTrips } from '../../path/clients.ts'
 import { reachOfAll, returnRoutes } from '../../path/entry-nodes.ts'
@@ -86,7 +86,7 @@ export const OUTSIDE_PINGS = defineProblems([
           : { cause: 'a firewall on it or in front of it drops its packets', test: 'its route is right' }
       return unknown(`client ${host} answers neither pings nor a test connection from ${address}`, {
         cause: detour,
-        fix: realConnection(subject),
+        fix: realClientAdvice(subject),
         candidates: [
           ...(detour ? [wrongRoute] : []),
           ...(gateway === undefined ? [] : notPassedOn(subject)),
@@ -123,7 +123,7 @@ export const OUTSIDE_PINGS = defineProblems([
         })
       return unknown(statement, {
         cause,
-        fix: realConnection(subject),
+        fix: realClientAdvice(subject),
         candidates: [
           { cause: `a filter on a router, a switch or the client drops TCP port ${port}`, test: 'no SYN arrives' },
           { cause: 'a stateful firewall drops only the test, which the client has not begun', test: 'it connects' },
@@ -135,15 +135,10 @@ export const OUTSIDE_PINGS = defineProblems([
     check: 'round-trip',
     service: subject =>
       returnedTrips(subject).map(({ host, address, arrivedOn }) =>
-        pass(`${host === subject.client ? 'client' : 'gateway'} ${host} reaches ${address} on ${arrivedOn}`),
+        pass(`ICMP from ${host === subject.client ? 'client' : 'gateway'} ${host} reaches ${address} on ${arrivedOn}`),
       ),
   },
 ])
-
-function realConnection({ clientConnections }: ServiceSubject): string {
-  const waiting = 'repeat this with --wait-for-client, and connect from the client'
-  return clientConnections === undefined ? `run this on the client; or ${waiting}` : waiting
-}
 
 function hasListened({ captured }: ServiceSubject): boolean {
   return (captured?.answers.length ?? 0) > 0
