@@ -10,7 +10,7 @@ const neighborAnswer = fields({
   interface: text,
   /** Whether the address lies in a subnet of the interface. */
   onLink: flag,
-  /** If it does not: the subnet that the interface has. */
+  /** The subnet of the interface, if the address is outside it. */
   subnet: z.optional(text),
   /** If it is the last or the first address of that subnet, to which hosts open no connections. */
   reserved: z.optional(word<'broadcast' | 'network'>()),
@@ -45,13 +45,13 @@ const connection = fields({
   hasNoRoute: z.optional(flag),
   /** If there was no connection to an endpoint: whether it answers a ping. */
   answersPing: z.optional(flag),
-  /** If there was none: the default gateway, if the node has no better route to the endpoint. */
+  /** The default gateway, if there was no connection and the node has no better route to the endpoint. */
   defaultGateway: z.optional(text),
   /** The interface of the route to an endpoint that gave no answer. */
   leavesBy: z.optional(text),
   /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
   loses: z.optional(count),
-  /** Then the longest usual MTU that passes. */
+  /** With `loses`: the longest usual MTU that passes. */
   passes: z.optional(count),
 })
 export type Connection = TypeOf<typeof connection>
@@ -66,7 +66,7 @@ const clientAttempt = fields({
   answer: word<'accepted' | 'refused' | 'returned' | 'none'>(),
   /** Packets of this length are lost, and short ones are not. */
   loses: z.optional(count),
-  /** Then the longest usual MTU that passes. */
+  /** With `loses`: the longest usual MTU that passes. */
   passes: z.optional(count),
 })
 export type ClientAttempt = TypeOf<typeof clientAttempt>
@@ -88,7 +88,7 @@ const facingInterface = fields({
   /** Without an IPv4 address on the interface, the loose filter is as strict as the strict one. */
   lacksIpv4: z.optional(flag),
   isForwarding: flag,
-  /** Some Wi-Fi drivers do. Also served as `isDeaf`. */
+  /** Some Wi-Fi drivers drop broadcasts. Also served as `isDeaf`. */
   dropsBroadcasts: flag,
   /** `excludel2.yaml` keeps the speaker from answering there. */
   isExcluded: z.optional(flag),
@@ -102,7 +102,7 @@ const clientPath = fields({
   isAccepted: flag,
   /** The interface by which replies would leave. Absent if there is no route. */
   back: z.optional(text),
-  /** If there is none: the route or rule that drops them, as `blackhole route 192.0.2.0/24`. */
+  /** The route or rule that drops the replies, as `blackhole route 192.0.2.0/24`. */
   rejectedBy: z.optional(text),
 })
 export type ClientPath = TypeOf<typeof clientPath>
@@ -127,7 +127,7 @@ export const reach = fields({
   nextHopMacs: z.optional(texts),
   /** Pings of this length are lost, and short ones are not. With `default` they went to the gateway. */
   loses: z.optional(count),
-  /** Then the longest usual MTU that passes. */
+  /** With `loses`: the longest usual MTU that passes. */
   passes: z.optional(count),
 })
 export type Reach = TypeOf<typeof reach>
@@ -183,7 +183,7 @@ export const clientAnswer = fields({
   /** With `&id=` of a trace. */
   series: z.optional(z.array(series)),
   pings: z.optional(z.array(addressPing)),
-  /** Those of `via` that are on a link of the node, and do not answer ARP or NDP. */
+  /** The addresses in `via` that are on a link of the node, and do not answer ARP or NDP. */
   unresolved: z.optional(texts),
 })
 export type ClientAnswer = TypeOf<typeof clientAnswer>

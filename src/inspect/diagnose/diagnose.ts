@@ -18,14 +18,14 @@ import { TABLE } from './problems/table.ts'
 import { type Check, type Verdict, verdictOf, withEffectsMarked } from './verdict/rank.ts'
 
 export interface Diagnosis {
-  /** `Service shop/web`. */
+  /** The object that was diagnosed, as `Service shop/web`. */
   readonly subject: string
   readonly verdict: Verdict
   readonly phases: readonly { readonly phase: Phase; readonly status: Status }[]
   readonly checks: readonly Check[]
-  /** Only for a Service whose path was tested. */
+  /** The hops of the test packets, for a Service whose path was tested. */
   readonly path?: Route
-  /** Kinds that the user may not list. */
+  /** The kinds that the user may not list. */
   readonly unread: readonly string[]
 }
 
@@ -64,7 +64,7 @@ export function diagnoseService(
   }
 }
 
-/** What concerns every Service. */
+/** The checks that concern every Service. */
 export function checkInstallation(gathered: Gathered): Check[] {
   return checksOf('installation', TABLE.installation, row => row.cluster?.(gathered))
 }
@@ -87,7 +87,7 @@ export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
 function diagnosisOf(subject: string, cluster: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
   const checks = PHASES.flatMap(phase => checksOf(phase, TABLE[phase], find))
   const verdict = verdictOf(checks)
-  // What is only a warning by itself may be the cause of a failure in a later phase.
+  // A finding that is only a warning by itself may be the cause of a failure in a later phase.
   const statusOf = (phase: Phase) =>
     phase === verdict.phase ? verdict.status : statusOfPhase(checks.filter(check => check.phase === phase))
   const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))

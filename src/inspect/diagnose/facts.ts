@@ -1,4 +1,4 @@
-/** What the checks are made from, and what several phases ask about it. */
+/** The input of the checks, and the look-ups in it that several phases share. */
 import {
   type EndpointSliceResource,
   type PodResource,
@@ -32,14 +32,14 @@ export interface Captured {
   readonly answers: readonly CaptureAnswer[]
   /** Speakers that did not listen, or not until the end. */
   readonly silent: readonly Silent[]
-  /** How long they listened. */
+  /** How long the speakers listened. */
   readonly seconds: number
 }
 
 /** A connection that `metallbctl` has tried as the client. It has `why` if it failed. */
 export interface ClientConnection
   extends Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused' | 'isProhibited'> {
-  /** What follows the handshake. */
+  /** The server's reaction after the handshake. */
   readonly reaction?: Reaction
   /** The source address of the machine's route, if that leaves by another interface than the client's. */
   readonly otherSource?: string
@@ -54,17 +54,17 @@ export interface Gathered {
   /** The files are a bundle: a running cluster, in which everything could have been tested. */
   readonly isBundle?: boolean
   readonly clues?: Evidence
-  /** Absent if no speaker was queried for a probe. */
+  /** The results of the active tests. Absent if no speaker was queried for a probe. */
   readonly probes?: Probes
-  /** Absent without `--wait-for-client`. */
+  /** The packets of real clients. Absent without `--wait-for-client`. */
   readonly captured?: Captured
   /** The client that cannot connect, if one was given. */
   readonly client?: string
-  /** Only if `metallbctl` runs on the client: one for each TCP port. */
+  /** A connection to each TCP port, if `metallbctl` runs on the client. */
   readonly clientConnections?: readonly ClientConnection[]
 }
 
-/** What says why a Pod does not work. */
+/** The facts that say why a Pod does not work. */
 export type Known = Pick<Gathered, 'cluster' | 'clues'>
 
 export interface ServiceSubject extends Gathered {
@@ -72,17 +72,17 @@ export interface ServiceSubject extends Gathered {
   readonly key: string
   readonly service: ServiceResource
   readonly explanation: Exclude<Explanation, { kind: 'no such service' }>
-  /** Absent while the configuration of the cluster is not valid. */
+  /** The decisions about the Service. Absent while the configuration of the cluster is not valid. */
   readonly explained?: Explained
 }
 
-/** What the path is located from. Between two rounds of tests there is no explanation yet. */
+/** The facts from which losses are located. Between two rounds of tests there is no explanation yet. */
 export type Tests = Omit<ServiceSubject, 'explanation'>
 
 export interface NodeSubject {
   readonly name: string
   readonly cluster: Cluster
-  /** Its speaker's answer, or why there is none. */
+  /** The answer of the node's speaker, or why there is none. */
   readonly state?: Error | SpeakerState
   readonly clues?: Evidence
   readonly facts?: NodeFacts | Error
@@ -111,7 +111,7 @@ export interface Decision {
   readonly by: 'speaker' | 'computed'
 }
 
-/** Without a valid configuration only the speakers know. */
+/** The decision of each node. Without a valid configuration, only the speakers' answers have it. */
 export function decisionsOf({ explained, answers }: Tests, protocol: Protocol): readonly Decision[] {
   return (
     explained?.[protocol].nodes ??
@@ -157,7 +157,7 @@ export function slicesOf({ key, cluster }: Pick<ServiceSubject, 'key' | 'cluster
   )
 }
 
-/** Ready or not. The API server writes null for a slice without endpoints. */
+/** The Service's endpoints, ready or not. The API server writes null for a slice without endpoints. */
 export function endpointsOf(
   subject: Pick<ServiceSubject, 'key' | 'cluster'>,
 ): NonNullable<EndpointSliceResource['endpoints']> {
@@ -194,7 +194,7 @@ export function stateOf({ state }: NodeSubject): SpeakerState | undefined {
   return state instanceof Error ? undefined : state
 }
 
-/** Those of `kinds` that the user may not list. */
+/** The kinds among `kinds` that the user may not list. */
 export function unreadAmong({ unread = [] }: Cluster, kinds: readonly string[]): string[] {
   return kinds.filter(kind => unread.includes(kind))
 }
@@ -213,21 +213,21 @@ export function warningsOf({ explained }: ServiceSubject, ...codes: ReasonCode[]
     .map(({ code, message, statement = message, cause, fix }) => warn(statement, { cause, reason: code, fix }))
 }
 
-/** For a check that needs an announcing node, if none is known. */
+/** The finding of a check that needs an announcing node, if none is known. */
 export function noAnnouncer(subject: ServiceSubject, by = ''): Finding {
   return isUndecidable(subject)
     ? unknown('you may not read which nodes announce the Service')
     : skipped(`no node announces the Service${by}`)
 }
 
-/** For a check that needs the speakers, if they were not queried. */
+/** The finding of a check that needs the speakers, if they were not queried. */
 export function notQueried({ isBundle }: Gathered, why: string): Finding {
   return isBundle
     ? unknown('the bundle has no test of this Service', { fix: 'make one with metallbctl bundle --service' })
     : skipped(why, { isUntested: true })
 }
 
-/** For a check that needs the answer to a probe, if there is none. */
+/** The finding of a check that needs the answer to a probe, if there is none. */
 export function notProbed(subject: ServiceSubject): Finding {
   if (subject.probes === undefined) return notQueried(subject, 'only the speakers of a running cluster can test it')
   const [first] = subject.probes.silent
@@ -238,7 +238,7 @@ export function notProbed(subject: ServiceSubject): Finding {
   return unknown(`the speaker on ${first.node} did not test it`, { cause: why, ...refusalIn(subject) })
 }
 
-/** For what only a speaker that gives no answer could say. Without the API server it cannot authorize the user. */
+/** The finding of a check that needs a silent speaker. A speaker without the API server cannot authorize the user. */
 export function unconfirmed(summary: string, subject: ServiceSubject, details: Details = {}): Finding {
   const cut = announcingNodes(subject).find(node => complaintsOn(node, subject).length > 0)
   if (cut === undefined) return unknown(summary, { ...details, ...refusalIn(subject) })
@@ -264,7 +264,7 @@ export function speakerOn(node: string, { pods }: Cluster): PodResource | undefi
   return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
 }
 
-/** Most runtimes give it by default. */
+/** Most runtimes grant NET_RAW by default, so a container lacks it only if it drops it. */
 export function lacksNetRaw(pod: PodResource | undefined): boolean {
   const context = pod?.spec?.containers?.find(({ name }) => name === 'speaker')?.securityContext
   const covers = (names: readonly string[] = []) => names.some(name => /^(CAP_)?(ALL|NET_RAW)$/i.test(name))
@@ -308,11 +308,11 @@ export function isInRange(text: string, cidrs: readonly string[]): boolean {
   return address !== undefined && ranges.some(range => rangeContains(range, address))
 }
 
-/** The speakers notice it long before Kubernetes does. */
+/** Whether the node is down or cut off. The speakers notice that long before Kubernetes does. */
 export function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
   if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
   const others = views.filter(view => view.node !== node)
-  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
+  const isAnswering = !silent.some(speaker => speaker.node === node && speaker.isUnreachable)
   return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
 }
 

@@ -1,7 +1,7 @@
 /** What a diagnosis consists of: checks, grouped into the phases that a Service goes through. */
 import type { Span } from './path/model.ts'
 
-/** In the order in which a Service goes through them. A later phase cannot work if an earlier one fails. */
+/** The phases, in the order in which a Service goes through them. A later phase cannot work if an earlier one fails. */
 export const PHASES = [
   'installation',
   'configuration',
@@ -15,13 +15,13 @@ export const PHASES = [
 
 export type Phase = (typeof PHASES)[number]
 
-/** `unknown`: it could not be found out. `skipped`: it does not apply, or nobody asked for it. */
+/** `unknown`: the check could not find out. `skipped`: the check does not apply, or was not made. */
 export type Status = 'pass' | 'warn' | 'fail' | 'unknown' | 'skipped'
 
 /** One of several causes that fit what was seen. */
 export interface Candidate {
   readonly cause: string
-  /** What shows that it is this one. It follows an "if". */
+  /** The observation that would confirm this cause, as a clause that follows "if". */
   readonly test: string
 }
 
@@ -38,11 +38,11 @@ export interface Details {
   readonly impact?: string
   /** Replaces the `check` of the row. */
   readonly check?: string
-  /** The node that it is about. */
+  /** The node that the finding is about. */
   readonly node?: string
-  /** The nodes on which its cause has to be, if these are not just `node`. */
+  /** The nodes on which the finding's cause has to be, if these are not just `node`. */
   readonly nodes?: readonly string[]
-  /** The facts behind it, a line each. */
+  /** The facts behind the statement, a line each. */
   readonly evidence?: readonly string[]
   /** For programs: the code of a decision's reason, or a word of the check's own. */
   readonly reason?: string
@@ -55,9 +55,9 @@ export interface Details {
   readonly isTimeout?: boolean
   /** The node as a whole is known to be at fault, which outranks the `candidates` of other findings about it. */
   readonly isNodeFault?: true
-  /** Its place on the path of packets. */
+  /** The finding's place on the path of packets. */
   readonly breaks?: Span
-  /** It was skipped although it applies to the Service. */
+  /** The check was skipped although it applies to the Service. */
   readonly isUntested?: true
 }
 
@@ -75,11 +75,11 @@ export interface Check<Code extends string = string> extends Finding {
   readonly check: string
   /** The code of the problem that was found. */
   readonly problem?: Code
-  /** Another check explains it, and has the remedy. */
+  /** Another check explains this check, and has the remedy. */
   readonly isEffect?: true
 }
 
-/** It may quote the output of a program. */
+/** A text may have line breaks, because it may quote the output of a program. */
 function inOneLine(text: string): string {
   return text.replace(/\s*\n\s*/g, ' ')
 }

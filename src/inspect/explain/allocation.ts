@@ -49,13 +49,13 @@ export function explainAddresses(
       notHandled: 'otherLoadBalancerClass',
     }
   if (cluster.unread?.includes('ipaddresspools')) return byStatus(service, cluster)
-  const handled = services.filter(one => handlesClass(one, lbClass))
+  const handled = services.filter(other => handlesClass(other, lbClass))
   const { allocator, refused } = given ? { allocator: given, refused: [] } : before(service, cluster, config, handled)
   const explained = withWarnings(explainAllocation(allocator, service), allocator, service, cluster)
   const { next, summary } = explained
   if (explained.addresses.length > 0)
     return { ...explained, summary: [summary, ...leasesOf(cluster, service).map(leaseText)].join('; ') }
-  const refusal = refused.find(one => one.service === service)
+  const refusal = refused.find(entry => entry.service === service)
   if (refusal !== undefined) {
     const shown = service.ingress.map(({ text }) => text).join(', ')
     return {

@@ -102,9 +102,9 @@ export function explainService(
   const { views } = answers
   const { cluster, assumptions } = withAssumedFields(given, key)
   const services = cluster.services.map(parseService)
-  const service = services.find(one => one.key === key)
+  const service = services.find(other => other.key === key)
   if (service === undefined) {
-    const namesakes = services.filter(({ name }) => key.endsWith(`/${name}`)).map(one => one.key)
+    const namesakes = services.filter(({ name }) => key.endsWith(`/${name}`)).map(other => other.key)
     return { kind: 'no such service', namesakes }
   }
   const parsed = parsedConfig(cluster.snapshot)

@@ -14,7 +14,7 @@ import { type Summary, summaryOf } from './summary.ts'
 
 export interface ClusterStatus extends Rows {
   readonly summary: Summary
-  /** The worst first. */
+  /** The problems, the worst first. */
   readonly problems: readonly ProblemRow[]
 }
 

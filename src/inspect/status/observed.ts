@@ -34,7 +34,7 @@ export interface Observed {
   readonly selection?: Selection
 }
 
-/** The tables that are made from it. Every row has an `id`, unique in its table. */
+/** The tables that are made from `Observed`. Every row has an `id`, unique in its table. */
 export interface Rows {
   readonly services: readonly ServiceRow[]
   readonly pools: readonly PoolRow[]

@@ -30,7 +30,7 @@ import type { ServiceRow } from './services.ts'
 import { notKnown } from './unread.ts'
 import { usageText } from './usage-text.ts'
 
-/** From this on a pool gets a warning. */
+/** A pool that is this full gets a warning. */
 export const NEARLY_FULL_PERCENT = 90
 
 export function problemRows(observed: Observed, rows: Rows, options: ExplainOptions): ProblemRow[] {
@@ -65,7 +65,8 @@ function ofInstallation({ cluster, clues, answers }: Observed, services: readonl
   const checks = checkInstallation({ cluster, clues, answers: answered, isLive: true })
   const found = checks.flatMap(check => {
     // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
-    if (check.check === 'speakers') return foundBy(check, 'speakers').map((one): Found => ({ ...one, status: 'fail' }))
+    if (check.check === 'speakers')
+      return foundBy(check, 'speakers').map((problem): Found => ({ ...problem, status: 'fail' }))
     return foundBy(check, check.check === 'node-agent' ? 'speakers' : 'controller')
   })
   return [...groupBy(found, ({ code }) => code)].map(([code, group]) => {
@@ -85,10 +86,10 @@ function ofConfiguration(cluster: Cluster): Found[] {
   )
   const invalid = found.filter(({ code }) => code === 'configurationInvalid')
   if (invalid.length > 0)
-    return invalid.map(one => ({
-      ...one,
-      summary: `the configuration is not valid, so the last valid one stays in force: ${one.summary}`,
-      fix: one.fix ?? VALIDATE,
+    return invalid.map(problem => ({
+      ...problem,
+      summary: `the configuration is not valid, so the last valid one stays in force: ${problem.summary}`,
+      fix: problem.fix ?? VALIDATE,
     }))
   // Hundreds of speakers may refuse for the same reason.
   const [refusal, ...others] = found.filter(({ code }) => code === 'configurationRefused')
@@ -121,7 +122,7 @@ function ofRouter(
     fix = `metallbctl diagnose peer ${name}`,
     node,
   } = checks.find(({ status }) => status === 'fail') ?? {}
-  const why = down.find(one => one.node === node)?.why
+  const why = down.find(session => session.node === node)?.why
   const share = `${down.length} of ${counted(sessions.length, 'session')}`
   const condition = `${down.length === 1 ? 'is' : 'are'} down${why ? `: ${why}` : ''}`
   const summary = `${share} with router ${name} (${address}) ${condition}`
@@ -181,7 +182,7 @@ function ofLeases(cluster: Cluster, services: readonly ServiceRow[]): Found[] {
   return [{ status: 'warn', part: 'pools', code, summary, fix: `metallbctl diagnose service ${keys[0]}`, ...about }]
 }
 
-/** Such a pool is made for one Service, and is meant to be full. */
+/** A pool with a single address is made for one Service, and is meant to be full. */
 function isSingleAddress(usage: PoolRow['usage']): boolean {
   return usage.every(({ size }) => size === '1')
 }

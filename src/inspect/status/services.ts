@@ -21,25 +21,25 @@ export interface ServiceRow {
   readonly id: string
   readonly addresses: readonly string[]
   readonly pool?: string
-  /** Nodes that announce it by layer 2. */
+  /** Nodes that announce the Service by layer 2. */
   readonly layer2: readonly string[]
-  /** Nodes that send a router its route. */
+  /** Nodes that send a router the Service's route. */
   readonly bgp: readonly string[]
-  /** The same for each family, if they differ. */
+  /** The nodes of `bgp` for each family, if the families differ. */
   readonly bgpByFamily?: Readonly<Record<Family, readonly string[]>>
   /** Set with `problem` if nodes have a route to one of its addresses, and no router is sent it. */
   readonly noRoute?: NoRoute
   /** RFC 3339. */
   readonly createdAt?: string
-  /** Why clients cannot reach it, as far as the statuses say. `problemRows` finds the cause. */
+  /** Why clients cannot reach the Service, as far as the statuses say. `problemRows` finds the cause. */
   readonly problem?: string
-  /** It has no address, and the controller has not said why. Every new Service is pending for a moment. */
+  /** The Service has no address, and the controller has not said why. Every new Service is pending for a moment. */
   readonly isPending?: true
   /** The user may not read the statuses that say which nodes announce it. */
   readonly isUnknown?: true
-  /** No node announces it because its workloads have 0 replicas. That is no failure. */
+  /** No node announces the Service because its workloads have 0 replicas. That is no failure. */
   readonly isScaledToZero?: true
-  /** It is announced, and a problem of this severity concerns it. Set by `statusOf`. */
+  /** The Service is announced, and a problem of this severity concerns it. Set by `statusOf`. */
   readonly severity?: 'fail' | 'warn'
 }
 
@@ -56,7 +56,7 @@ export function areAnnouncersKnown({ bgpStatuses, unread = [], missing = [] }: C
   return bgpStatuses !== undefined && ![...unread, ...missing].includes(serviceL2Statuses.plural)
 }
 
-/** Sorted by name. */
+/** The Services, sorted by name. */
 export function serviceRows(
   { cluster, answers }: { readonly cluster: Cluster; readonly answers?: Answers },
   sessions: readonly SessionRow[],
@@ -81,7 +81,7 @@ export function serviceRows(
   return rows.sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
-/** Written for speed: there may be ten thousand of them, ten times a second. */
+/** Written for speed: there may be ten thousand Services, ten times a second. */
 function rowOf(
   id: string,
   service: ServiceResource,

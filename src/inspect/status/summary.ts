@@ -14,7 +14,7 @@ import { isKnown } from './unread.ts'
 export interface Part {
   readonly id: PartId
   readonly title: string
-  /** `skipped`: it is not in use. */
+  /** `skipped`: the part is not in use. */
   readonly status: Status
   /** The main figure, and then the others. */
   readonly facts: readonly string[]
@@ -25,7 +25,7 @@ export interface Part {
 export interface Summary {
   readonly status: Exclude<Status, 'skipped'>
   readonly headline: string
-  /** Of controller and speakers, each once. Empty if not known. */
+  /** The versions of controller and speakers, each once. Empty if not known. */
   readonly versions: readonly string[]
   /** The protocols that are configured, and what runs BGP: `layer 2 and BGP (native)`. */
   readonly mode: string
@@ -34,7 +34,7 @@ export interface Summary {
   readonly notes: readonly Note[]
 }
 
-/** Empty for a part that is not in use. */
+/** The facts about a part. Empty for a part that is not in use. */
 type TextOf = (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => Facts
 type Facts = readonly (string | false)[]
 

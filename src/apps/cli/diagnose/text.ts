@@ -5,7 +5,7 @@ import { MARKS, TITLE_WIDTH, wrapped } from '../marked-lines.ts'
 
 export interface Layout {
   readonly isVerbose?: boolean
-  /** Of the terminal. Without it lines are not broken. */
+  /** The width of the terminal. Without it lines are not broken. */
   readonly width?: number
 }
 

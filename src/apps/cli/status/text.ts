@@ -16,7 +16,7 @@ import { barOf } from '../listing.ts'
 import { MARKS, TITLE_WIDTH, wrapped } from '../marked-lines.ts'
 
 export interface Shown extends Pick<ClusterStatus, 'summary' | 'problems' | 'pools' | 'routers'> {
-  /** Of MetalLB. */
+  /** The namespace of MetalLB. */
   readonly namespace: string
   /** The flags that limit the Services. */
   readonly selection?: { readonly namespace?: string; readonly selector?: string }
@@ -27,7 +27,7 @@ export interface Shown extends Pick<ClusterStatus, 'summary' | 'problems' | 'poo
 interface Layout {
   /** No list is cut short. */
   readonly isComplete: boolean
-  /** Of the terminal. Without it lines are not broken. */
+  /** The width of the terminal. Without it lines are not broken. */
   readonly width?: number
 }
 
@@ -72,7 +72,7 @@ function selectionText({ selection: { namespace, selector } = {} }: Shown): stri
   return (namespace ? ` in namespace ${namespace}` : '') + (selector ? ` with ${selector}` : '')
 }
 
-/** The fullest ones. */
+/** The fullest pools. */
 function poolLines(pools: readonly PoolRow[], { isComplete }: Layout): string[] {
   const sorted = pools.toSorted((a, b) => (b.percent ?? 0) - (a.percent ?? 0))
   const listed = isComplete ? sorted : sorted.slice(0, MAX_POOLS)

@@ -49,8 +49,8 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
     node,
     neighbors: answers,
     requests: requestsOf(addresses, neighbors),
-    interfaces: facing.map(one => describe(one, addresses, options)),
-    clients: facing.flatMap(one => clientPaths(one, addresses, subject.client, options)),
+    interfaces: facing.map(link => describe(link, addresses, options)),
+    clients: facing.flatMap(link => clientPaths(link, addresses, subject.client, options)),
     connections,
     ...(reach.length > 0 && { reach }),
     ...(forbidden.length > 0 && { untested: forbidden.slice(0, MAX_CONNECTIONS) }),
@@ -166,7 +166,7 @@ export async function whoAnswers(
       const node = membership.speakerOf?.(mac)
       return { mac, ...(node !== undefined && { node }) }
     })
-    const link = interfaces.current().find(one => one.name === name)
+    const link = interfaces.current().find(candidate => candidate.name === name)
     const reserved = reservedAs(address, link)
     const subnet = near.length > 0 ? undefined : subnetOf(link, address)
     answers.push({
@@ -208,7 +208,7 @@ function facingInterfaces(
   const links = options.interfaces.current()
   const towards = new Set(options.routers().map(router => options.network.routeTo(router)))
   const faces = (link: NetworkInterface, address: Address) =>
-    links.some(one => isInSubnet(address, one))
+    links.some(other => isInSubnet(address, other))
       ? isInSubnet(address, link)
       : announcedOn.includes(link.name) && !hasFamily(link.addresses, address.family)
   return links.filter(link => towards.has(link.name) || addresses.some(address => faces(link, address)))

@@ -8,10 +8,10 @@ import type { FacingInterface } from '../../../speaker-api/index.ts'
 type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'
 type Advice = readonly [culprit: Culprit, fix: string]
 
-/** With that of the heartbeats. */
+/** The ports of memberlist and of the heartbeats. */
 export const MEMBERLIST_PORTS = 'TCP and UDP 7946 and UDP 7947'
 
-/** For reasons that are no fault, or that never keep the last node from announcing. */
+/** The advice for reasons that are no fault, or that never keep the last node from announcing. */
 const EXPLAIN: Advice = ['node', 'metallbctl explain service shows the decision of every node']
 const KUBE_PROXY: Advice = [
   'node',
@@ -144,7 +144,7 @@ export function adviceOnUnsentFamily(family: 'IPv4' | 'IPv6', peer: string): str
 export function looseRpFilter(name: string, interfaces: readonly FacingInterface[] = []): string {
   // sysctl writes the dot in the name of a VLAN interface as a slash.
   const setting = `net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter`
-  const { lacksIpv4 } = interfaces.find(one => one.name === name) ?? {}
+  const { lacksIpv4 } = interfaces.find(link => link.name === name) ?? {}
   return lacksIpv4 ? `${setting}=0 net.ipv4.conf.all.rp_filter=0` : `${setting}=2`
 }
 

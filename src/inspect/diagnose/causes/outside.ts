@@ -38,7 +38,7 @@ export function outsideOf(subject: ServiceSubject): string[] {
 export function clientPathOf(subject: ServiceSubject) {
   const { client, probes, service } = subject
   const addresses = addressesOf(subject)
-  const ip = addresses.find(one => one.includes(':') === client?.includes(':')) ?? addresses[0]!
+  const ip = addresses.find(address => address.includes(':') === client?.includes(':')) ?? addresses[0]!
   const { port = 'PORT', protocol = 'TCP' } = service.spec?.ports?.[0] ?? {}
   const [answer] = probes?.answers ?? []
   const reach = answer?.reach?.find(({ to }) => to === 'client')
@@ -48,7 +48,7 @@ export function clientPathOf(subject: ServiceSubject) {
   return { ip, port, protocol, answer, isNear, isRouted, passesRouter: isRouted || !isNear }
 }
 
-/** What decides whether any packet gets from the client to the nodes and back. */
+/** The conditions under which any packet gets from the client to the nodes and back. */
 function pathOfClient(subject: ServiceSubject): string[] {
   const { ip, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const isIpv6 = ip.includes(':')
@@ -74,11 +74,11 @@ function largePackets(subject: ServiceSubject): string {
   const isIpv6 = ip.includes(':')
   const { mtu = 1500 } = answer?.interfaces[0] ?? {}
   const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
-  const node = addresses.find(one => one.includes(':') === isIpv6) ?? 'NODE'
+  const node = addresses.find(address => address.includes(':') === isIpv6) ?? 'NODE'
   return `packets of ${mtu} bytes (MTU) must pass in both directions: ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${node}`
 }
 
-/** What can stop a connection where a ping passes. */
+/** The filters that can stop a connection where a ping passes. */
 function filtersByPort(subject: ServiceSubject): string[] {
   const { ip, port, protocol, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const flow = `${protocol} to ${ip} port ${port}`
@@ -100,7 +100,7 @@ function filtersByPort(subject: ServiceSubject): string[] {
   ]
 }
 
-/** What can fail although a connection is made. */
+/** The mistakes of client or server that remain although packets pass. */
 function application(subject: ServiceSubject): string {
   const { ip, port, protocol } = clientPathOf(subject)
   if (subject.service.spec?.ports?.some(({ port }) => port === DNS_PORT))

@@ -8,11 +8,11 @@ import type { RoundTrip } from './round-trips.ts'
 /** Whether packets of the client itself have got to the Service's address, and the replies back. */
 export function isClientReached(subject: Tests, node?: string): boolean {
   return pathOf(subject).observations.some(
-    one => one.address && (node === undefined || one.through === node) && crosses(one, 'client', 'clientReply'),
+    flow => flow.address && (node === undefined || flow.through === node) && crosses(flow, 'client', 'clientReply'),
   )
 }
 
-/** For a setting of a node that would lose replies. It fails only for a named client that is not seen to get them. */
+/** The severity of a node's setting that would lose replies: a failure only if `--client` is not seen to get any. */
 export function severityOn(node: string, subject: Tests) {
   const own = pathOf(subject).observations.filter(
     ({ sender, start, port }) => sender === 'client' && start === 'client' && port,
@@ -30,10 +30,11 @@ export function returnedTrips({ probes }: Tests): RoundTrip[] {
 
 /** How the replies of Pods to SYNs in the name of the client or the gateway have left the node. */
 export function spoofedReplies(subject: Tests): Observation[] {
-  return pathOf(subject).observations.filter(one => one.isSpoofed && one.sender !== 'node' && !one.missed && one.to)
+  const { observations } = pathOf(subject)
+  return observations.filter(flow => flow.isSpoofed && flow.sender !== 'node' && !flow.missed && flow.to)
 }
 
-/** A port of which such replies went to `--client`, and no reset came back. */
+/** A port on which `--client` was sent replies to spoofed SYNs, and sent no reset back. */
 export function portWithoutReset(subject: Tests): Observation | undefined {
   const replies = spoofedReplies(subject).filter(({ sender }) => sender === 'client')
   return replies.find(({ port }) => !replies.some(other => other.port === port && other.abort !== undefined))
@@ -49,7 +50,7 @@ export function arrivalOf({ protocol, from, address, port, arrivedOn, through }:
   return `${what} from ${from} to ${address} port ${port} arrives on ${arrivedOn} of ${through}`
 }
 
-/** Undefined if no real client has got its reply. */
+/** Describes the captured connection of a real client that was answered, if there is one. */
 export function howServed(subject: Tests): string | undefined {
   const served = capturedConnections(subject).find(({ reached }) => reached === 'clientReply')
   return served && `${arrivalOf(served)}, and the reply leaves by ${served.interface} of ${served.node}`

@@ -9,7 +9,7 @@ export function entries(subject: Tests): ProbeAnswer[] {
   return (subject.probes?.answers ?? [])
     .filter(({ node }) => announcing.includes(node))
     .map(answer => {
-      const near = answer.neighbors.filter(({ onLink }) => onLink).map(one => one.interface)
+      const near = answer.neighbors.filter(({ onLink }) => onLink).map(request => request.interface)
       if (routed.includes(answer.node) || near.length === 0) return answer
       // Speakers also describe the interfaces towards their BGP peers, which have nothing to do with this address.
       return {
@@ -25,14 +25,14 @@ export type NodeReach = Reach & { readonly node: string }
 /** The routes of all nodes to `--client`, or else their default routes. */
 export function reachOfAll({ probes }: Tests): NodeReach[] {
   return (probes?.answers ?? []).flatMap(({ node, reach = [] }) =>
-    reach.filter(({ to }) => to !== 'router').map(one => ({ ...one, node })),
+    reach.filter(({ to }) => to !== 'router').map(route => ({ ...route, node })),
   )
 }
 
-/** Those that replies take. With the return path, they do not follow the routes that the probe has tested. */
+/** The routes that replies take. Nodes with the return path are left out, because their replies take other routes. */
 export function returnRoutes(subject: Tests): NodeReach[] {
   const routed = entries(subject).filter(({ hasReturnPath }) => !hasReturnPath)
-  return reachOfAll(subject).filter(({ node }) => routed.some(one => one.node === node))
+  return reachOfAll(subject).filter(({ node }) => routed.some(entry => entry.node === node))
 }
 
 export function routeText({ gateway, interface: name }: Reach): string {
@@ -41,6 +41,6 @@ export function routeText({ gateway, interface: name }: Reach): string {
 
 /** A node whose speaker is silent gets test packets in case it announces. Only the explanation can rule that out. */
 export function mayAnnounce(node: string, subject: Tests): boolean {
-  const isUndecided = subject.explained === undefined && subject.answers.silent.some(one => one.node === node)
+  const isUndecided = subject.explained === undefined && subject.answers.silent.some(speaker => speaker.node === node)
   return isUndecided || announcingNodes(subject).includes(node)
 }

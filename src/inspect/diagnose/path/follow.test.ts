@@ -63,7 +63,7 @@ function tracesOf(all: readonly Seen[], changes: Changes = {}) {
     found: [],
     counted: [],
     macs: [`mac of ${node}`],
-    sightings: all.filter(one => one.node === node),
+    sightings: all.filter(sighting => sighting.node === node),
     ...changes.traces?.[node],
   }))
 }
@@ -129,7 +129,7 @@ for (const [name, sightings, ending, changes] of CASES)
   test(`a packet ${name}`, () => assert.equal(endingOf(sightings, changes), ending))
 
 test('a node that waits for the MAC of the address is believed, unless it translates packets that enter alike', () => {
-  const translated = PATH.map(one => ({ ...one, id: 2 }))
+  const translated = PATH.map(sighting => ({ ...sighting, id: 2 }))
   const traces = tracesOf([...waitsFor(ADDRESS), ...translated])
   const endBeside = (other: Sent) => follow([sent, { ...other, firstId: 2 }], traces, context)[0]!.fates[0]!.end
   assert.equal(endBeside(sent), 'node')

@@ -8,18 +8,18 @@ export interface Endpoint {
   readonly address: string
   readonly port: number
   readonly node?: string
-  /** It has the address of its node, so its packets pass no interface there. */
+  /** The endpoint has the address of its node, so its packets pass no interface there. */
   readonly isOnHost: boolean
 }
 
 /** A series of test packets, and who has sent it. */
 export interface Sent extends Series {
   readonly from: string
-  /** The node that should forward them to the endpoints, or the name of a BGP peer. */
+  /** The node that should forward the packets to the endpoints, or the name of a BGP peer. */
   readonly through: string
   /**
-   * `node` and `router`: over the link, to that host. The others began within the node, with the address of `--client`,
-   * of the default gateway, or for comparison with that of another node.
+   * `node` and `router`: the packets went over the link to that host. The other kinds began within the node, with the
+   * source address of `--client`, of the default gateway, or for comparison of another node.
    */
   readonly kind: 'node' | 'router' | 'client' | 'gateway' | 'comparison'
 }
@@ -38,9 +38,10 @@ type Seen = PacketObservation & { readonly node: string }
 type OneEnding = Omit<Ending, 'count'>
 
 export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], context: Context): Traced[] {
-  const sightings = traces.flatMap(({ node, sightings }) => sightings.map(one => ({ ...one, node })))
+  const sightings = traces.flatMap(({ node, sightings }) => sightings.map(seen => ({ ...seen, node })))
   const byId = groupBy(sightings, ({ id }) => id)
-  const reliable = new Map(traces.filter(one => !one.isBypassed && !one.isIncomplete).map(one => [one.node, one]))
+  const complete = traces.filter(trace => !trace.isBypassed && !trace.isIncomplete)
+  const reliable = new Map(complete.map(trace => [trace.node, trace]))
   const packetsOf = ({ firstId, count }: Sent) => Array.from({ length: count }, (_, at) => byId.get(firstId + at) ?? [])
   const isTranslated = (sent: Sent) =>
     packetsOf(sent)
@@ -57,7 +58,7 @@ export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], con
     const fates = packetsOf(sent)
       .filter(raw => raw.length > 0)
       .map(raw => {
-        const seen = raw.map(one => (isStray(one) ? { ...one, obstacle: undefined } : one))
+        const seen = raw.map(sighting => (isStray(sighting) ? { ...sighting, obstacle: undefined } : sighting))
         const packet = new Packet(sent, seen, reliable, context)
         return sent.kind === 'router' ? packet.endingAtRouter() : packet.ending()
       })
@@ -66,10 +67,10 @@ export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], con
   })
 }
 
-/** A rule may be for an interface, which packets that begin within the node do not pass. */
-function entersAlike(one: Sent, other: Sent): boolean {
-  const isSameEntrance = (one.via === undefined) === (other.via === undefined)
-  return isSameEntrance && one.through === other.through && one.address === other.address && one.port === other.port
+/** A firewall rule may match an interface, which packets that begin within the node do not pass. */
+function entersAlike(sent: Sent, other: Sent): boolean {
+  const isSameEntrance = (sent.via === undefined) === (other.via === undefined)
+  return isSameEntrance && sent.through === other.through && sent.address === other.address && sent.port === other.port
 }
 
 /** A place on the path: the node, and the sighting there if there is one. */
@@ -93,7 +94,7 @@ class Packet {
 
   endingAtRouter(): OneEnding {
     const { from, address } = this.#sent
-    const arrival = this.#seen.find(one => one.kind === 'request' && !one.isOutgoing && one.destination === address)
+    const arrival = this.#seen.find(seen => seen.kind === 'request' && !seen.isOutgoing && seen.destination === address)
     if (arrival !== undefined) return { end: 'passed', node: arrival.node }
     const isSent = this.#step(from, 'request', 'out', address).seen !== undefined
     const isWatched = this.#context.announcing.every(node => this.#traces.has(node))
@@ -106,8 +107,8 @@ class Packet {
     // eBPF hands a request to the Pod unseen, and then only the reply shows the endpoint.
     const serverOf = ({ kind, source, destination }: Seen) =>
       kind === 'request' ? destination : kind === 'answer' && source
-    const endpoint = this.#context.endpoints.find(one =>
-      this.#seen.some(seen => serverOf(seen) === one.address && seen.port === one.port),
+    const endpoint = this.#context.endpoints.find(known =>
+      this.#seen.some(seen => serverOf(seen) === known.address && seen.port === known.port),
     )
     const [there, back] = [this.#requestSteps(endpoint), this.#replySteps(endpoint)]
     const steps = protocol === 'TCP' ? [...there, ...back] : there
@@ -153,10 +154,10 @@ class Packet {
   }
 
   #step(node: string | undefined, kind: 'request' | 'answer', direction: 'in' | 'out', server: string): Step {
-    const isHere = (one: Seen) => one.node === node && one.kind === kind && one.isOutgoing === (direction === 'out')
+    const isHere = (seen: Seen) => seen.node === node && seen.kind === kind && seen.isOutgoing === (direction === 'out')
     return {
       node,
-      seen: this.#seen.find(one => isHere(one) && server === (kind === 'request' ? one.destination : one.source)),
+      seen: this.#seen.find(seen => isHere(seen) && server === (kind === 'request' ? seen.destination : seen.source)),
     }
   }
 
@@ -164,9 +165,9 @@ class Packet {
   #passed(last: Seen, to: Ending['to']): OneEnding {
     const { through, via } = this.#sent
     const left = via === undefined ? last : undefined
-    const aborts = this.#seen.filter(one => one.kind === 'abort' && via === undefined)
-    const node = aborts.find(one => !one.isOutgoing && one.interface !== 'lo' && this.#isFromSource(one))?.node
-    const isForwarded = aborts.some(one => one.node === through && one.isOutgoing)
+    const aborts = this.#seen.filter(seen => seen.kind === 'abort' && via === undefined)
+    const node = aborts.find(reset => !reset.isOutgoing && reset.interface !== 'lo' && this.#isFromSource(reset))?.node
+    const isForwarded = aborts.some(reset => reset.node === through && reset.isOutgoing)
     const abort = node === undefined ? undefined : { node, isForwarded }
     return { end: 'passed', node: through, interface: left?.interface, to, nextHop: left?.nextHop, abort }
   }
@@ -175,7 +176,7 @@ class Packet {
     return source === this.#sent.source && destination === this.#sent.address
   }
 
-  /** What answers in place of the endpoints is known only if all of them were watched. */
+  /** A reply proves that another host answers in place of the endpoints only if all endpoints were traced. */
   #diverted(to: Ending['to'], isAnswered: boolean): OneEnding {
     const { through } = this.#sent
     const isWatched = ({ node = '', isOnHost }: Endpoint) => this.#traces.has(node) && !(isOnHost && node === through)
@@ -191,18 +192,18 @@ class Packet {
     if (!this.#traces.has(node) || !this.#traces.has(next ?? ''))
       return { end: 'unknown', to, reached: this.#hopOf(last, endpoint), rejection: this.#rejection() }
     const isAnswer = last.kind === 'answer'
-    const request = this.#seen.findLast(one => one.kind === 'request' && one.node === node)
-    const arrival = this.#seen.findLast(one => one.kind === 'request' && one.node === node && !one.isOutgoing)
+    const request = this.#seen.findLast(seen => seen.kind === 'request' && seen.node === node)
+    const arrival = this.#seen.findLast(seen => seen.kind === 'request' && seen.node === node && !seen.isOutgoing)
     const rejection = this.#rejection()
     // Other traffic may be why the kernel waits for a MAC. A packet that is rejected does not wait.
     const isRejected = rejection === 'reset' || rejection === 'prohibited' || rejection === 'portUnreachable'
     const obstacle = isRejected && last.obstacle?.why === 'noNeighbor' ? undefined : last.obstacle
     if (obstacle !== undefined && endpoint === undefined && !isAnswer) {
       if (obstacle.to === address) return { end: 'untranslated', node, isInferred: true }
-      if (!this.#context.endpoints.some(one => one.address === obstacle.to))
+      if (!this.#context.endpoints.some(known => known.address === obstacle.to))
         return this.#diverted({ address: obstacle.to }, false)
     }
-    const own = this.#context.endpoints.filter(one => one.node === node && (endpoint ?? one) === one)
+    const own = this.#context.endpoints.filter(known => known.node === node && (endpoint ?? known) === known)
     const host = own.find(({ isOnHost }) => isOnHost)
     if (host !== undefined && !isOutgoing && !isAnswer && !obstacle)
       return protocol === 'UDP'

@@ -82,6 +82,6 @@ for (const [name, observations, expected] of CASES)
 
 test('locate: with a test missing, a loss stands and delivery is unknown', () =>
   assert.deepEqual(
-    [inNode(), passed()].map(one => locate([one], false).disposition),
+    [inNode(), passed()].map(flow => locate([flow], false).disposition),
     ['lost', 'unknown'],
   ))

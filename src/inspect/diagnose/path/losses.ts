@@ -18,7 +18,7 @@ interface LossProblem<Code extends string> extends Omit<Problem<Code>, 'anchor'>
 
 export const RULES = 'nft list ruleset or iptables-save'
 
-/** The problem has only the words. Whether it fails, and what it explains, follows from the loss. */
+/** Declares a problem by its wording alone. Its status, and the findings that it explains, follow from the loss. */
 export function lossProblem<Code extends string>({
   matches,
   describe,
@@ -41,12 +41,12 @@ function report(loss: Loss, { statement, ...details }: Description) {
   return { fail, unknown, warn, pass }[status](statement, { ...place, ...details, breaks: spanOf(loss) })
 }
 
-/** `packets`, or `5 of 48 packets`. */
+/** How many packets were lost: `packets` for all, or `5 of 48 packets`. */
 export function share({ lost, passed }: Loss, what = 'packets'): string {
   return passed === 0 ? what : `${lost} of ${lost + passed} ${what}`
 }
 
-/** `from 192.0.2.7 to 192.0.2.10 port 80`. The source is named only if it is outside the cluster. */
+/** A flow in words: `from client 192.0.2.7 to 192.0.2.10 port 80`. A source inside the cluster is left out. */
 export function flowOf({ sender, from, address, port, protocol }: Observation): string {
   const source = sender === 'node' ? '' : `from ${sender} ${from} `
   return `${source}to ${address} ${protocol === 'UDP' ? 'UDP ' : ''}port ${port}`
@@ -57,7 +57,8 @@ export function sendersOf({ all }: Loss): string {
 }
 
 export function endpointAt(address: string | undefined, subject: Tests) {
-  const { nodeName: node, targetRef } = endpointsOf(subject).find(one => one.addresses?.includes(address!)) ?? {}
+  const { nodeName: node, targetRef } =
+    endpointsOf(subject).find(endpoint => endpoint.addresses?.includes(address!)) ?? {}
   const pod = targetRef?.name
   return { address, node, pod, name: pod === undefined ? `the endpoint ${address}` : `Pod ${pod} (${address})` }
 }
@@ -65,24 +66,24 @@ export function endpointAt(address: string | undefined, subject: Tests) {
 /** With fewer packets, an endpoint may get none by chance. */
 const PACKETS_PER_ENDPOINT = 4
 
-/** The endpoints that the packets were for. If they were lost before that shows: those that got none. */
+/** The endpoints of the lost packets. For a loss before address translation, the endpoints that no packet reached. */
 export function endpointsBehind({ to, through, port, sender, address = '', all, passed }: Loss, subject: Tests) {
   if (to !== undefined)
-    return [...new Set(all.flatMap(one => one.to?.address ?? []))].sort().map(one => endpointAt(one, subject))
+    return [...new Set(all.flatMap(flow => flow.to?.address ?? []))].sort().map(ip => endpointAt(ip, subject))
   const alike = pathOf(subject).observations.filter(
-    one =>
-      one.test === 'trace' &&
-      one.through === through &&
-      one.port === port &&
-      one.sender === sender &&
-      one.start === all[0]!.start,
+    flow =>
+      flow.test === 'trace' &&
+      flow.through === through &&
+      flow.port === port &&
+      flow.sender === sender &&
+      flow.start === all[0]!.start,
   )
   const eligible = endpointsOf(subject)
     .filter(
       ({ conditions, nodeName }) => conditions?.ready !== false && (!hasLocalPolicy(subject) || nodeName === through),
     )
     .flatMap(({ addresses = [] }) => addresses.slice(0, 1))
-    .filter(one => one.includes(':') === address.includes(':'))
+    .filter(ip => ip.includes(':') === address.includes(':'))
   if (passed > 0 && countOf(alike) < PACKETS_PER_ENDPOINT * eligible.length) return []
-  return eligible.filter(one => !alike.some(({ to }) => to?.address === one)).map(one => endpointAt(one, subject))
+  return eligible.filter(ip => !alike.some(({ to }) => to?.address === ip)).map(ip => endpointAt(ip, subject))
 }

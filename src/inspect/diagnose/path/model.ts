@@ -6,19 +6,19 @@ import type { Counted, NextHop, Obstacle } from '../../../speaker-api/index.ts'
 export const HOPS = [
   'client',
   'sent', // the request leaves the client
-  'router', // it is at the last router before the nodes
+  'router', // the request is at the last router before the nodes
   'arpRequest', // the ARP or NDP request arrives on the announcing node
   'arpReply', // the reply leaves that node
   'link', // the sender has the MAC, and sends the request
-  'node', // it arrives on the announcing node
-  'forwarded', // it leaves with the address of an endpoint
-  'podNode', // it arrives on the node of the Pod
-  'pod', // it is passed to the Pod
+  'node', // the request arrives on the announcing node
+  'forwarded', // the request leaves with the address of an endpoint
+  'podNode', // the request arrives on the node of the Pod
+  'pod', // the request is passed to the Pod
   'podReply', // the reply leaves the Pod
-  'podNodeReply', // it leaves the node of the Pod
-  'nodeReply', // it arrives on the announcing node
-  'replySent', // it leaves that node
-  'clientReply', // it arrives at the sender
+  'podNodeReply', // the reply leaves the node of the Pod
+  'nodeReply', // the reply arrives on the announcing node
+  'replySent', // the reply leaves that node
+  'clientReply', // the reply arrives at the sender
   'data', // the program reacts after the handshake
   'fullSize', // packets of the full MTU pass
 ] as const
@@ -27,7 +27,7 @@ export type Hop = (typeof HOPS)[number]
 
 export const indexOf = (hop: Hop): number => HOPS.indexOf(hop)
 
-/** Of two that show the same loss, the earlier one says more about it. */
+/** If two tests show the same loss, the test that comes first in this list is reported. */
 export const TESTS = [
   'arp', // nodes ask who has the address, or the next hop of its route
   'trace', // numbered packets, which every node looks for
@@ -38,7 +38,7 @@ export const TESTS = [
   'proxy', // a node connects to the Service
   'reset', // a host outside resets a test connection
   'ping', // a node pings a host outside from its own address
-  'roundTrip', // it does so from the Service's address
+  'roundTrip', // a node pings a host outside from the Service's address
   'capture', // speakers listen for a real client
   'connect', // metallbctl runs on the client, and connects
 ] as const
@@ -52,16 +52,16 @@ export const REPEATED = 2
 export interface Ending {
   readonly count: number
   /**
-   * `passed`: the answer came back, or a datagram got to its endpoint. `network`, `node` and `pod`: it was lost there.
-   * `diverted`: it was sent to what is no endpoint. `unknown`: it went where no trace can follow.
+   * `passed`: the reply came back, or a datagram got to its endpoint. `network`, `node`, `pod`: the place of the loss.
+   * `diverted`: the packet was sent to a host that is no endpoint. `unknown`: it went where no trace can follow.
    */
   readonly end: 'passed' | 'unknown' | 'network' | 'node' | 'pod' | 'untranslated' | 'diverted' | 'unmasqueraded'
-  /** With `unknown`: the last hop at which it was seen. */
+  /** With `unknown`: the last hop at which the packet was seen. */
   readonly reached?: Hop
-  /** The last node that saw it, and by which interface it came or left. */
+  /** The last node that saw the packet, and the interface by which the packet came or left. */
   readonly node?: string
   readonly interface?: string
-  /** The node that should have seen it next. */
+  /** The node that should have seen the packet next. */
   readonly next?: string
   readonly isAnswer?: true
   /** The source of the request when it was seen last, and its destination after translation. */
@@ -70,26 +70,26 @@ export interface Ending {
   /** The interface by which the request came to `node`. */
   readonly arrivedOn?: string
   readonly nextHop?: NextHop
-  /** The MAC of the next hop is not one of the node that has its address. */
+  /** The MAC of the next hop does not belong to the node that has the next hop's address. */
   readonly hasWrongMac?: true
   readonly obstacle?: Obstacle
-  /** It was not seen to leave untranslated: the node only asks who has the Service's address. */
+  /** The packet was not seen to leave untranslated: the node only asks who has the Service's address. */
   readonly isInferred?: true
-  /** `interface` is a bridge or bond, and it left by none of its ports. */
+  /** `interface` is a bridge or bond, and the packet left by none of its ports. */
   readonly isHeld?: boolean
-  /** What the kernel of the node has counted as dropped meanwhile. */
+  /** The node's drop counters that grew during the test. */
   readonly counted?: readonly Counted[]
   readonly rejection?: Rejection
   /** The node at which the client's own reset arrived, and whether it went on to the endpoint. */
   readonly abort?: { readonly node: string; readonly isForwarded: boolean }
 }
 
-/** This flow reached that hop, and not the next one at which it could have been seen. */
+/** The result of one test flow: the last hop that it reached, and the first hop at which it was missed. */
 export interface Observation extends Partial<Ending> {
   readonly test: Test
-  /** Whose address the flow has. */
+  /** The host whose address is the source of the flow. */
   readonly sender: 'client' | 'gateway' | 'node'
-  /** The announcing node gave it to its own kernel. With the address of a node, it is the control for the others. */
+  /** The announcing node injected the flow into its own kernel. Such a flow from a node's address is the control. */
   readonly isSpoofed?: boolean
   /** The name of the sending node, or the address of a host outside. */
   readonly from: string
@@ -100,34 +100,34 @@ export interface Observation extends Partial<Ending> {
   readonly address?: string
   readonly port?: number
   readonly protocol?: string
-  /** A sender has a series for each MAC that has answered it. */
+  /** The index of the packet series. A sender sends one series to each MAC that has answered its ARP request. */
   readonly series?: number
 
   readonly start: Hop
   readonly reached: Hop
-  /** Absent: it got as far as its test can see. */
+  /** The first hop at which the flow was not seen. Absent if the flow got as far as its test can see. */
   readonly missed?: Hop
   readonly count: number
-  /** Why its loss proves nothing: clients may be treated differently, or they do not need that path. */
+  /** Why a loss of this flow proves nothing: clients may be treated differently, or they do not need that path. */
   readonly doubt?: 'notRepresentative' | 'notNeeded'
 
   /** The error of a connection. */
   readonly why?: string
-  /** With `fullSize`: the length that is lost, and the longest that passes. */
+  /** With `fullSize`: the packet length that is lost, and the greatest length that passes. */
   readonly loses?: number
   readonly passes?: number
 }
 
-/** Flows that are lost alike. Its own fields are those of the gravest and most frequent one. */
+/** Flows that are lost in the same way. The inherited fields describe the gravest and most frequent flow. */
 export interface Loss extends Observation {
   readonly missed: Hop
   readonly all: readonly Observation[]
   /** The nodes that saw the packets last. */
   readonly nodes: readonly string[]
   readonly lost: number
-  /** How many took the same path and were not lost. */
+  /** How many packets took the same path and were not lost. */
   readonly passed: number
-  /** What it means for clients. */
+  /** What the loss means for clients. */
   readonly status: 'fail' | 'unknown' | 'warn' | 'pass'
 }
 
@@ -135,9 +135,9 @@ export interface Loss extends Observation {
 export interface Span {
   readonly first: Hop
   readonly last: Hop
-  /** It is about the packets of hosts outside the cluster, and not about those of nodes. */
+  /** The finding concerns only packets of hosts outside the cluster. */
   readonly isExternal?: boolean
-  /** Packets were seen to end there. Otherwise it is a setting or state that would end them. */
+  /** Packets were seen to end at these hops. Otherwise the finding is a setting or state that would end them. */
   readonly isLoss?: true
 }
 

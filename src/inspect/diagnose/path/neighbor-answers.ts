@@ -6,15 +6,15 @@ import { layer2Nodes, type Tests } from '../facts.ts'
 /** What the nodes found when they asked for one address. */
 interface Resolution {
   readonly ip: string
-  /** Those of nodes that do not announce it, on the link where clients ask. */
+  /** The requests of nodes that do not announce the address, on the link where clients ask. */
   readonly requests: readonly (NeighborAnswer & { readonly node: string })[]
   /** The MACs that answered and are not an announcing node's, with their node if they have one. */
   readonly others: ReadonlyMap<string, string | undefined>
   readonly reserved: NeighborAnswer['reserved']
   readonly isOnLink: boolean
-  /** It is announced on an interface without an address, so the nodes do not know its subnet. */
+  /** The address is announced on an interface without an address, so the nodes do not know its subnet. */
   readonly isUnnumbered: boolean
-  /** That of the nodes, if the address is outside it. */
+  /** The subnet of the nodes, if the address is outside it. */
   readonly subnet: string | undefined
 }
 
@@ -22,13 +22,13 @@ export function resolutionsIn(subject: Tests): Resolution[] {
   const owners = layer2Nodes(subject)
   const { answers = [] } = subject.probes ?? {}
   if (owners.length === 0) return []
-  const holderOf = (mac: string) => answers.find(({ interfaces }) => interfaces.some(one => one.mac === mac))?.node
+  const holderOf = (mac: string) => answers.find(({ interfaces }) => interfaces.some(link => link.mac === mac))?.node
   const asked = answers.flatMap(({ node, neighbors }) => neighbors.map(found => ({ ...found, node })))
   return [...groupBy(asked, ({ ip }) => ip)].map(([ip, all]) => {
-    const hosts = all.flatMap(one => one.answers).map(({ mac, node = holderOf(mac) }) => [mac, node] as const)
+    const hosts = all.flatMap(request => request.answers).map(({ mac, node = holderOf(mac) }) => [mac, node] as const)
     const isOnLink = all.some(({ onLink }) => onLink)
     const named = namedInterfaces(subject.answers.views)
-    const meant = all.filter(one => (isOnLink ? one.onLink : (named?.includes(one.interface) ?? true)))
+    const meant = all.filter(request => (isOnLink ? request.onLink : (named?.includes(request.interface) ?? true)))
     return {
       ip,
       requests: meant.filter(({ node }) => !owners.includes(node)),
@@ -45,7 +45,7 @@ export function undisputed(subject: Tests): Resolution[] {
   return resolutionsIn(subject).filter(({ others, reserved }) => others.size === 0 && reserved === undefined)
 }
 
-/** Undefined if the address is announced on all interfaces. */
+/** The interfaces on which the address is announced. Undefined if it is announced on all. */
 export function namedInterfaces(views: readonly ServiceView[]): readonly string[] | undefined {
   const { interfaces } = views.find(({ verdict }) => verdict?.layer2.announces)?.verdict?.layer2 ?? {}
   return interfaces === 'all' ? undefined : interfaces
@@ -55,10 +55,10 @@ export function protocolOf(ip: string): 'ARP' | 'NDP' {
   return ip.includes(':') ? 'NDP' : 'ARP'
 }
 
-/** What a neighbor entry for the address must have. */
+/** The MAC that a neighbor entry for the address must have, in words. */
 export function macOfAddress(ip: string, subject: Tests): string {
   const [owner] = layer2Nodes(subject)
   const asked = (subject.probes?.answers ?? []).flatMap(({ neighbors }) => neighbors)
-  const [found] = asked.filter(one => one.ip === ip).flatMap(({ answers }) => answers)
+  const [found] = asked.filter(request => request.ip === ip).flatMap(({ answers }) => answers)
   return found === undefined ? `a MAC of ${owner}` : `the MAC ${found.mac} (${owner})`
 }

@@ -1,4 +1,5 @@
-/** The observations of all tests of a Service, located. */
+/** Collects the observations of all tests of a Service, and locates the losses. */
+import { memoized } from '../../../core/collections/memoized.ts'
 import { gapsIn } from '../collect/probers.ts'
 import type { Tests } from '../facts.ts'
 import { type Located, locate } from './locate.ts'
@@ -24,16 +25,7 @@ const SOURCES = [
   fromOwnConnections,
 ]
 
-const located = new WeakMap<Tests, Located>()
-
-export function pathOf(subject: Tests): Located {
-  if (!located.has(subject))
-    located.set(
-      subject,
-      locate(
-        SOURCES.flatMap(source => source(subject)),
-        gapsIn(subject.probes).length === 0,
-      ),
-    )
-  return located.get(subject)!
-}
+export const pathOf = memoized((subject: Tests): Located => {
+  const observations = SOURCES.flatMap(source => source(subject))
+  return locate(observations, gapsIn(subject.probes).length === 0)
+})

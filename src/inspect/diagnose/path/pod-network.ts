@@ -24,10 +24,12 @@ export function withoutOwnRoute(node: string, pod: string): Description {
 
 /** The connections that do work between nodes. They show what a route to Pods looks like in this cluster. */
 export function workingRoutes(subject: Tests) {
-  return testedIn(subject).flatMap(({ tried }) => tried.filter(one => one.interface && one.on && one.on !== one.from))
+  return testedIn(subject).flatMap(({ tried }) =>
+    tried.filter(({ interface: by, on, from }) => by && on && on !== from),
+  )
 }
 
-/** Undefined unless the node has sent the packets by another route than those that arrive. */
+/** Describes the wrong route or neighbor entry by which the node has sent the lost packets, if there is one. */
 export function misdirected(loss: Loss, subject: Tests): Description | undefined {
   const { node, next, nextHop, interface: by, isAnswer, arrivedOn, to, source } = loss
   const { nodes } = subject.cluster.snapshot
@@ -73,13 +75,13 @@ function isUnusual({ node, next, nextHop, to, interface: by }: Loss, subject: Te
   if (working.length === 0 || hostOf(hop) === next) return false
   return (
     working.every(({ gateway, on }) => hostOf(gateway) === on) ||
-    working.every(one => one.interface === working[0]!.interface && one.interface !== by)
+    working.every(route => route.interface === working[0]!.interface && route.interface !== by)
   )
 }
 
-/** Undefined unless a node lacks the route. Some networks route Pods by the default gateway, but then pings return. */
+/** The remedy if a node has no route to the endpoint. A default route counts as a route if pings return by it. */
 export function routeAdvice({ address, tried }: Tested): string | undefined {
-  const lacking = tried.find(one => one.hasNoRoute || (one.defaultGateway && !one.answersPing))
+  const lacking = tried.find(attempt => attempt.hasNoRoute || (attempt.defaultGateway && !attempt.answersPing))
   const seen = lacking?.hasNoRoute ? 'it has none' : `it uses its default gateway ${lacking?.defaultGateway}`
   return lacking && `give ${lacking.from} a route to ${address}, which the CNI should do: ${seen}`
 }

@@ -10,13 +10,13 @@ import { type Tested, testedIn } from './tested-endpoints.ts'
 interface Packet {
   readonly source: string
   readonly protocol: string
-  /** That of the Pod. Absent: it is not known which of them. */
+  /** The destination port on the Pod. Undefined if the packet was lost before address translation. */
   readonly port: number | undefined
 }
 
 type Endpoints = readonly { readonly pod: string | undefined }[]
 
-/** Empty unless every one of the endpoints is closed to the packet. */
+/** The NetworkPolicies that keep the flow from the endpoints. Empty if any endpoint admits the flow. */
 export function policiesAgainst(
   endpoints: Endpoints,
   flow: Pick<Observation, 'source' | 'protocol' | 'to'>,
@@ -31,7 +31,7 @@ export function policiesAgainst(
   return backends.every(isClosed) ? [...new Set(backends.flatMap(backend => backend!.policies!))] : []
 }
 
-/** For a flow that had the address of its sender to the end. Its loss is in doubt if that address may be the reason. */
+/** Marks the loss of a flow that was not masqueraded as doubtful, if a filter may have dropped it for its source. */
 export function withSourceDoubt(flow: Observation, subject: Tests): Observation {
   const { sender, through = flow.from, to, end = 'node', obstacle } = flow
   const isFiltered = mayEndAt(flow, 'podReply') || (mayEndAt(flow, 'forwarded') && end === 'node' && !obstacle)
@@ -48,7 +48,7 @@ export function withSourceDoubt(flow: Observation, subject: Tests): Observation 
   return (isByPolicy ? admitsClients : isByPod) ? { ...flow, doubt: 'notRepresentative' } : flow
 }
 
-/** It answers no other node, and nothing shows that it is broken. */
+/** Whether the endpoint answers no other node than its own, and nothing shows that it is broken. */
 function mayFilterBySource({ node, own, answered, unanswered }: Tested): boolean {
   return unanswered.length > 0 && answered.every(from => from === node) && (own?.isOpen || own?.isRefused === false)
 }

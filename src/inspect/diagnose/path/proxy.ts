@@ -8,7 +8,8 @@ export function proxyOn(node: string, subject: Tests) {
   const { connections = [], proxyProblem, proxyKnowsNoEndpoint } = probeOn(node, subject) ?? {}
   const isClosed = (what: string) => connections.some(({ to, isOpen }) => to === what && !isOpen)
   // kube-proxy rejects with "port unreachable", so a connection that is prohibited says nothing about it.
-  const fails = (what: string) => isClosed(what) && !isClosed('endpoint') && !connections.some(one => one.isProhibited)
+  const fails = (what: string) =>
+    isClosed(what) && !isClosed('endpoint') && !connections.some(({ isProhibited }) => isProhibited)
   const advice: Details = {
     fix: `check that kube-proxy on ${node} runs and reaches the API server; a restart writes its rules again`,
     evidence: proxyProblem && [proxyProblem.why],
@@ -32,7 +33,7 @@ export function endpointPortNames(subject: Tests): string[] {
   return [...new Set(slicesOf(subject).flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))]
 }
 
-/** The ports of a Service with ready endpoints for which kube-proxy finds none. It matches them by their names. */
+/** The ports of a Service with ready endpoints for which kube-proxy finds none, as it matches ports by name. */
 export function portsWithoutEndpoint(subject: Tests) {
   if (!slicesOf(subject).some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return []
   const names = endpointPortNames(subject)

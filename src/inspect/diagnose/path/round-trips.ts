@@ -20,9 +20,9 @@ export function roundTripsOf(
   announcing: readonly string[],
 ): RoundTrip[] {
   const arrivals = traces.flatMap(({ node, sightings }) =>
-    sightings.filter(({ isOutgoing }) => !isOutgoing).map(one => ({ ...one, node })),
+    sightings.filter(({ isOutgoing }) => !isOutgoing).map(packet => ({ ...packet, node })),
   )
-  const repliesTo = (id: number) => arrivals.filter(one => one.id === id && one.kind === 'echoReply')
+  const repliesTo = (id: number) => arrivals.filter(packet => packet.id === id && packet.kind === 'echoReply')
   const isWatched = announcing.every(node =>
     traces.some(trace => trace.node === node && !trace.isBypassed && !trace.isIncomplete),
   )

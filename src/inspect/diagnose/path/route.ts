@@ -12,11 +12,11 @@ export interface Route {
 
 export interface Stop {
   readonly name: string
-  /** `lost`: packets end in it or just before it. `unknown`: it was not tested, or is behind the loss. */
+  /** `lost`: packets end in or just before this machine. `unknown`: it was not tested, or is behind the loss. */
   readonly state: 'reached' | 'lost' | 'unknown'
 }
 
-/** That of the first loss, or else of a flow that was delivered. Undefined if no node announces, or none has tested. */
+/** The route of the first loss, or else of a delivered flow. Undefined if no node announces, or none has tested. */
 export function routeOf(subject: Tests): Route | undefined {
   const { disposition, losses, observations } = pathOf(subject)
   const loss = losses.find(({ status }) => status === 'fail')
@@ -36,13 +36,13 @@ export function routeOf(subject: Tests): Route | undefined {
     [entry, 'nodeReply', 'replySent'],
     [client, 'clientReply', 'clientReply'],
   ]
-  // What goes wrong after the handshake may do so anywhere between the ends of its test.
+  // A loss after the handshake may be anywhere between the two ends of the connection.
   const isAfterHandshake = loss !== undefined && indexOf(loss.missed) > indexOf('clientReply')
   const [reached, missed] = isAfterHandshake ? [loss.start, 'podReply' as const] : [loss?.reached, loss?.missed]
   const stateOf = (name: string, first: Hop, last: Hop): Stop['state'] => {
     if (missed && indexOf(first) > indexOf(missed)) return 'unknown'
     const since = name === client ? 'client' : name === 'router' ? 'router' : last
-    const isPassed = observations.some(one => crosses(one, since, last))
+    const isPassed = observations.some(observed => crosses(observed, since, last))
     if (!reached || indexOf(last) <= indexOf(reached)) return isPassed ? 'reached' : 'unknown'
     // Nothing shows that packets from outside have arrived at all, and those of nodes pass.
     return isPassed && since === last && indexOf(reached) < indexOf('router') ? 'reached' : 'lost'

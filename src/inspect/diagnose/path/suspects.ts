@@ -1,4 +1,4 @@
-/** What can keep a packet from each hop. The less is known of a loss, the more of these remain. */
+/** The possible causes of a loss at each hop. The more hops a loss spans, the more causes remain. */
 import { shortList } from '../../../core/text/words.ts'
 import { hasLocalPolicy, probeOn, type Tests } from '../facts.ts'
 import type { Candidate } from '../finding.ts'
@@ -9,7 +9,7 @@ import { policiesAgainst } from './policies.ts'
 import { closedBehind, type Tested, testedBy, testedIn } from './tested-endpoints.ts'
 
 /**
- * What to call a loss that may be at several hops, as with eBPF or a speaker that does not trace. Undefined for any
+ * Classifies a loss that may be at several hops, as with eBPF or a speaker that does not trace. Undefined for any
  * other loss, and if its endpoint answers nobody.
  */
 export function wideKindOf(loss: Loss, subject: Tests) {
@@ -31,11 +31,11 @@ export function wideKindOf(loss: Loss, subject: Tests) {
 export function cutOffBehind({ all, through, start }: Loss, subject: Tests): Tested[] {
   const local = testedIn(subject).filter(({ node }) => hasLocalPolicy(subject) && node === through)
   return (start === 'link' ? local : testedBy(all, subject)).filter(
-    one => one.answered.length * one.unanswered.length > 0,
+    endpoint => endpoint.answered.length * endpoint.unanswered.length > 0,
   )
 }
 
-/** What forwards Services on the node. */
+/** The name of the program that forwards Services on the node. */
 export function proxyName(node: string, { probes }: Tests): string {
   return probes?.bypassed?.includes(node) ? "the CNI's eBPF data path" : 'kube-proxy'
 }
@@ -89,7 +89,7 @@ export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
   }
   const unseen = HOPS.filter(hop => mayEndAt(loss, hop))
     .flatMap(hop => suspects[hop] ?? [])
-    .flatMap(one => one || [])
+    .flatMap(suspect => suspect || [])
   return [...closedPolicies(loss, subject), ...unseen]
 }
 

@@ -1,4 +1,4 @@
-/** What the nodes found when they connected to the endpoints. It helps to name the cause of a loss. */
+/** The results of the nodes' connections to the endpoints, which help to name the cause of a loss. */
 import { groupBy } from '../../../core/collections/sets.ts'
 import { endpointsOf, hasLocalPolicy, type Tests } from '../facts.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
@@ -8,7 +8,7 @@ export type Tested = ReturnType<typeof testedIn>[number]
 
 export function testedIn(subject: Tests) {
   const all = (subject.probes?.answers ?? [])
-    .flatMap(({ node, connections }) => connections.map(one => ({ ...one, from: node })))
+    .flatMap(({ node, connections }) => connections.map(connection => ({ ...connection, from: node })))
     .filter(({ to }) => to === 'endpoint')
   const endpoints = endpointsOf(subject)
   return [...groupBy(all, ({ address, port, protocol }) => [address, port, protocol].join()).values()].map(tried => {
@@ -25,10 +25,10 @@ export function testedIn(subject: Tests) {
       protocol,
       node,
       pod,
-      /** Its name in a sentence. */
+      /** The endpoint's name in a sentence. */
       place: node ? `${name} on ${node}` : name,
       tried,
-      /** The connection of its own node. */
+      /** The connection from the endpoint's own node. */
       own: tried.find(({ from }) => from === node),
       answered: open.map(({ from }) => from),
       unanswered: closed.map(({ from }) => from),
@@ -40,7 +40,7 @@ export function testedIn(subject: Tests) {
 /** The endpoints of the flows. */
 export function testedBy(flows: readonly Observation[], subject: Tests): Tested[] {
   return testedIn(subject).filter(({ address, port, protocol }) =>
-    flows.some(one => one.to?.address === address && one.to.port === port && one.protocol === protocol),
+    flows.some(flow => flow.to?.address === address && flow.to.port === port && flow.protocol === protocol),
   )
 }
 

@@ -20,13 +20,13 @@ export interface Verdict extends Pick<Finding, 'status' | 'statement' | 'impact'
   readonly problem?: ProblemCode
   /** The heading of the troubleshooting guide that says more. */
   readonly anchor?: string
-  /** If several causes fit what was seen. */
+  /** The possible causes, if several fit what was seen. */
   readonly candidates?: readonly Candidate[]
   /** The other nodes on which the same is wrong. */
   readonly alsoOn?: readonly string[]
-  /** What fails because of it. */
+  /** The failures that follow from the cause. */
   readonly effects?: readonly string[]
-  /** What fails for another cause. */
+  /** The failures that have another cause. */
   readonly others?: readonly string[]
   /** If all tests pass: what only the user can test, outside the cluster. */
   readonly outside?: readonly string[]
@@ -77,16 +77,16 @@ function nothingFound(checks: readonly Check[]): Verdict {
 
 interface Cause {
   readonly cause: Check
-  /** The observations that it accounts for. It may be one of them. */
+  /** The checks that the cause accounts for, which may include the cause itself. */
   readonly effects: readonly Check[]
 }
 
-/** Those that account for more of what hurts clients come first; equal ones stay in the order of the path. */
+/** Causes that account for more failures of clients come first. Equal causes stay in the order of the path. */
 function causesOf(seen: readonly Check[], checks: readonly Check[]): Cause[] {
   const found = problemsAmong(checks)
-  const roots = new Map(seen.map(one => [one, rootsOf(one, found)]))
+  const roots = new Map(seen.map(check => [check, rootsOf(check, found)]))
   return found
-    .map(cause => ({ cause, effects: seen.filter(one => roots.get(one)!.includes(cause)) }))
+    .map(cause => ({ cause, effects: seen.filter(check => roots.get(check)!.includes(cause)) }))
     .filter(({ effects }) => effects.length > 0)
     .sort((a, b) => weightOf(b) - weightOf(a))
 }
@@ -118,7 +118,7 @@ function directCauses(effect: Check, found: readonly Check[]): Check[] {
   return near.some(cause => affects(cause, effect)) ? near.filter(cause => affects(cause, effect)) : near
 }
 
-/** What a problem declares counts before the order of the table. Of two that affect each other, the earlier wins. */
+/** A problem's `affects` counts before the table's order. Of two problems that affect each other, the earlier wins. */
 function explains(cause: Check, effect: Check): boolean {
   if (effect.isTimeout && rowOf(cause)?.affects?.includes('timeouts')) return true
   if (cause.breaks && effect.breaks) return explainsOnPath(cause, effect, precedes(cause, effect))

@@ -9,7 +9,7 @@ export interface Line {
   readonly status?: Status
   readonly label?: string
   readonly text: string
-  /** It may be cut off at the edge of the terminal. */
+  /** The text may be cut off at the edge of the terminal. */
   readonly isBrief?: boolean
 }
 
@@ -35,7 +35,7 @@ export function headlineOf({ status, phase, problem, statement, impact }: Verdic
   return status === 'fail' ? sentence(text) : text
 }
 
-/** What follows the headline. */
+/** The lines that follow the headline. */
 export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdict' | 'phases' | 'notes', Line[]> {
   const { verdict, phases, checks, path, unread } = diagnosis
   const { status, cause, alsoOn = [], candidates = [], fix, anchor, outside = [] } = verdict
@@ -49,13 +49,14 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
       ...labelled('Next', !isHealthy && fix),
       ...candidates
         .slice(0, limit)
-        .flatMap((one, index) => labelled(index ? 'Or' : 'Possibly', `${one.cause} (if ${one.test})`)),
+        .flatMap((guess, index) => labelled(index ? 'Or' : 'Possibly', `${guess.cause} (if ${guess.test})`)),
       ...labelled('Or', candidates.length > limit && `${candidates.length - limit} more: --verbose lists all`),
       ...labelled('Guide', anchor && `docs/guide/troubleshooting.md#${anchor}`),
     ],
     phases: phases.flatMap(({ phase, status }) => {
+      const ofPhase = checks.filter(check => check.phase === phase)
       // Tests from several nodes may find the same.
-      const own = [...new Map(checks.filter(one => one.phase === phase).map(one => [one.summary, one])).values()]
+      const own = [...new Map(ofPhase.map(check => [check.summary, check])).values()]
       own.sort((a, b) => rankOf(a) - rankOf(b))
       const lines = isVerbose ? own.flatMap(check => inFull(check, verdict)) : inBrief(own, verdict)
       return lines.map((line, index) => (index === 0 ? { ...line, status, label: TITLES[phase] } : line))
@@ -86,7 +87,7 @@ function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
     summary === verdict.summary || (problem === verdict.problem && verdict.alsoOn?.includes(node!))
   const others = found.filter(check => !check.isEffect && !isInHeadline(check))
   const shown = others
-    .filter(one => !one.node || one === others.find(({ problem }) => problem === one.problem))
+    .filter(check => !check.node || check === others.find(({ problem }) => problem === check.problem))
     .slice(0, MAX_FINDINGS_OF_PHASE)
   const lines = [
     ...(found.some(isInHeadline) ? [{ text: 'see above' }] : []),

@@ -3,9 +3,9 @@ import { groupBy } from '../../../../core/collections/sets.ts'
 import { layer2Nodes, type Tests } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 
-/** By then TCP has repeated an unanswered packet twice, after 1 s and 3 s (RFC 6298 sections 2.1 and 5.5). */
+/** After this time TCP has repeated an unanswered packet twice, after 1 s and 3 s (RFC 6298 sections 2.1 and 5.5). */
 export const SETTLED_MS = 4000
-/** One repetition is a lost packet. */
+/** So many SYN-ACKs show a broken return path. Two may only mean that one packet was lost. */
 const UNACKNOWLEDGED = 3
 
 const FLOW = { test: 'capture', sender: 'client', start: 'client', count: REPEATED } as const
@@ -14,14 +14,14 @@ const FLOW = { test: 'capture', sender: 'client', start: 'client', count: REPEAT
 export function fromCapture(subject: Tests): Observation[] {
   const connections = connectionsIn(subject)
   if (connections.length === 0) return unfollowedRequests(subject)
-  // Beside clients that are served, an unnamed one that is not may be a port scanner.
+  // If other clients are served, an unanswered client may be a port scanner.
   const isServed = subject.client === undefined && connections.some(({ reached }) => reached === 'clientReply')
-  return isServed ? connections.map(one => ({ ...one, doubt: one.doubt ?? 'notNeeded' })) : connections
+  return isServed ? connections.map(flow => ({ ...flow, doubt: flow.doubt ?? 'notNeeded' })) : connections
 }
 
-/** All nodes together see one connection. With direct server return the reply leaves another node. */
+/** Joins what all nodes saw of each connection, because with direct server return the reply leaves another node. */
 function connectionsIn(subject: Tests): Observation[] {
-  const all = (subject.captured?.answers ?? []).flatMap(({ node, clients }) => clients.map(one => ({ ...one, node })))
+  const all = (subject.captured?.answers ?? []).flatMap(({ node, clients }) => clients.map(flow => ({ ...flow, node })))
   const groups = groupBy(all, ({ protocol, from, fromPort, ip, port }) => [protocol, from, fromPort, ip, port].join())
   return [...groups.values()].flatMap((seen): Observation | [] => {
     const arrival = seen.find(({ arrivedOn }) => arrivedOn !== undefined)
@@ -71,7 +71,8 @@ function unfollowedRequests(subject: Tests): Observation[] {
 
 /** For each host and address: what the nodes saw of its ARP or NDP requests. */
 export function capturedRequests({ captured }: Tests) {
-  const all = (captured?.answers ?? []).flatMap(({ node, neighbors }) => neighbors.map(one => ({ ...one, node })))
+  const { answers = [] } = captured ?? {}
+  const all = answers.flatMap(({ node, neighbors }) => neighbors.map(request => ({ ...request, node })))
   return [...groupBy(all, ({ from, ip }) => `${from} ${ip}`).values()]
 }
 

@@ -6,7 +6,7 @@ import { withSourceDoubt } from '../policies.ts'
 
 export function fromConnections(subject: Tests): Observation[] {
   return (subject.probes?.answers ?? []).flatMap(({ node, connections }) =>
-    connections.flatMap(one => (one.to === 'endpoint' ? toEndpoint : toService)(one, node, subject) ?? []),
+    connections.flatMap(attempt => (attempt.to === 'endpoint' ? toEndpoint : toService)(attempt, node, subject) ?? []),
   )
 }
 
@@ -47,7 +47,8 @@ function toEndpoint(connection: Connection, from: string, subject: Tests): Obser
  */
 function stalled({ port }: Connection, isLocal: boolean, { probes }: Tests): Partial<Observation> {
   if (!isLocal) return { count: 1, doubt: undefined }
-  const reacts = (one: Connection) => one.to === 'endpoint' && one.port === port && one.isOpen && !one.isIgnored
+  const reacts = (attempt: Connection) =>
+    attempt.to === 'endpoint' && attempt.port === port && attempt.isOpen && !attempt.isIgnored
   return probes!.answers.some(({ connections }) => connections.some(reacts)) ? {} : { doubt: 'notRepresentative' }
 }
 

@@ -32,7 +32,8 @@ function endOfRequest(
 ): Pick<Observation, 'reached' | 'missed' | 'arrivedOn'> {
   const { arrived, requests } = subject.probes!
   const macs = probeOn(requester, subject)!.interfaces.map(({ mac }) => mac)
-  const seen = macs.length === 0 ? undefined : requests?.[owner]?.filter(one => one.ip === ip && macs.includes(one.mac))
+  const traced = macs.length === 0 ? undefined : requests?.[owner]
+  const seen = traced?.filter(request => request.ip === ip && macs.includes(request.mac))
   if (seen?.some(({ isAnswered }) => isAnswered)) return { reached: 'arpReply', missed: 'link' }
   if (seen?.[0]) return { reached: 'arpRequest', missed: 'arpReply', arrivedOn: seen[0].arrivedOn }
   if (seen !== undefined || arrived?.[ip] === 0) return { reached: 'router', missed: 'arpRequest' }
@@ -52,7 +53,7 @@ function forNextHops(subject: Tests): Observation[] {
       via,
       reached: 'router',
       missed: 'link',
-      // With one sender, the fault may be its own.
+      // If only one sender gets no answer, that sender may be at fault.
       doubt: unresolved.some(other => other.via === via && other.from !== from) ? undefined : 'notNeeded',
     }))
 }

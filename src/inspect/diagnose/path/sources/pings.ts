@@ -4,11 +4,11 @@ import { reachOfAll, returnRoutes } from '../entry-nodes.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { fromTraces } from './traces.ts'
 
-/** From the node's own address. Many hosts ignore pings, so one is lost only if that of another node is answered. */
+/** Pings from the node's own address. Many hosts ignore pings, so a loss counts only if another node is answered. */
 export function fromPings(subject: Tests): Observation[] {
   return returnRoutes(subject).flatMap(
     ({ node, to, address, gateway, answersPing, loses, passes }): Observation | [] => {
-      const others = reachOfAll(subject).filter(one => one.address === address)
+      const others = reachOfAll(subject).filter(ping => ping.address === address)
       const flow = {
         test: 'ping',
         sender: 'client',
@@ -18,18 +18,18 @@ export function fromPings(subject: Tests): Observation[] {
         start: 'client',
         count: REPEATED,
       } as const
-      if (answersPing === false && others.some(one => one.answersPing))
+      if (answersPing === false && others.some(ping => ping.answersPing))
         return { ...flow, reached: 'client', missed: 'clientReply' }
       if (loses === undefined) return []
       const cut = { ...flow, reached: 'data', missed: 'fullSize', loses, passes } as const
       if (to === 'client') return cut
-      const isOwnFault = others.some(one => one.gatewayAnswersPing && one.loses === undefined)
+      const isOwnFault = others.some(ping => ping.gatewayAnswersPing && ping.loses === undefined)
       return isOwnFault ? { ...cut, sender: 'gateway', from: gateway!, doubt: 'notNeeded' } : []
     },
   )
 }
 
-/** From the Service's address: the reply takes the path of the host's requests. So does its reset of a spoofed SYN. */
+/** Pings from the Service's address. A host's reply, like its reset of a spoofed SYN, takes the path of requests. */
 export function fromRoundTrips(subject: Tests): Observation[] {
   const { roundTrips = [], gatewayTrips = [] } = subject.probes ?? {}
   const trips = [...gatewayTrips, ...roundTrips]
@@ -45,11 +45,11 @@ export function fromRoundTrips(subject: Tests): Observation[] {
       ? ({ test: 'roundTrip', sender: 'client', from, start: 'client', count: REPEATED } as const)
       : ({ test: 'roundTrip', sender: 'gateway', from, start: 'sent', count: REPEATED } as const)
   return [
-    ...arrivals.map((one): Observation => ({ ...one, ...flowOf(one.from), reached: 'clientReply' })),
+    ...arrivals.map((arrival): Observation => ({ ...arrival, ...flowOf(arrival.from), reached: 'clientReply' })),
     ...trips
       .filter(
         ({ answersNode, host, address }) =>
-          answersNode && !arrivals.some(one => one.from === host && one.address === address),
+          answersNode && !arrivals.some(arrival => arrival.from === host && arrival.address === address),
       )
       .map(
         ({ host, node, address }): Observation => ({

@@ -22,13 +22,13 @@ export function fromRouters(subject: Tests): Observation[] {
         ? { ...attempt, ...FLOW, count: REPEATED, reached: 'node' }
         : { ...attempt, ...FLOW, count: REPEATED, reached: 'router', missed: 'clientReply' },
   )
-  return [...followed, ...answered].map((one, _, all) => ({ ...one, doubt: doubtAbout(one, all, subject) }))
+  return [...followed, ...answered].map((flow, _, all) => ({ ...flow, doubt: doubtAbout(flow, all, subject) }))
 }
 
 /** A route server forwards nothing, and a firewall may treat nodes differently. A missing route is missing for all. */
 function doubtAbout({ address, via }: Observation, all: readonly Observation[], subject: Tests): Observation['doubt'] {
-  const alike = all.filter(one => one.address === address)
+  const alike = all.filter(flow => flow.address === address)
   if (layer2Nodes(subject).length > 0 || alike.some(({ missed }) => !missed))
     return subject.client === undefined ? 'notNeeded' : 'notRepresentative'
-  return alike.some(one => one.via === via && one.rejection === 'noRoute') ? undefined : 'notRepresentative'
+  return alike.some(flow => flow.via === via && flow.rejection === 'noRoute') ? undefined : 'notRepresentative'
 }

@@ -2,8 +2,7 @@
 import { isLetIn, probeOn, type Tests } from '../../facts.ts'
 import { mayAnnounce } from '../entry-nodes.ts'
 import type { Traced } from '../follow.ts'
-import type { Ending } from '../model.ts'
-import { type Hop, type Observation, REPEATED } from '../model.ts'
+import { type Ending, type Hop, type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
 
 const SENDERS = { node: 'node', comparison: 'node', router: 'node', client: 'client', gateway: 'gateway' } as const
@@ -12,7 +11,7 @@ export function fromTraces(subject: Tests): Observation[] {
   return (subject.probes?.traced ?? [])
     .filter(({ kind, source }) => kind !== 'router' && isLetIn(source, subject.service))
     .flatMap((series, index) =>
-      series.fates.flatMap(ending => observe(ending, series, subject) ?? []).map(one => ({ ...one, series: index })),
+      series.fates.flatMap(ending => observe(ending, series, subject) ?? []).map(flow => ({ ...flow, series: index })),
     )
 }
 
@@ -69,7 +68,7 @@ function hopsOf(ending: Ending, { kind, through, protocol }: Traced, subject: Te
 
 /** A host that gets the reply to a spoofed SYN resets the connection. That is a real packet on the path of clients. */
 export function fromResets(subject: Tests): Observation[] {
-  const aborted = fromTraces(subject).filter(one => one.sender === 'client' && one.abort?.node === one.through)
+  const aborted = fromTraces(subject).filter(flow => flow.sender === 'client' && flow.abort?.node === flow.through)
   return aborted
     .filter(({ through }) => !aborted.some(other => other.through === through && other.abort!.isForwarded))
     .map(({ from, through, address, port }) => ({

@@ -125,7 +125,7 @@ export const ANNOUNCEMENT = defineProblems([
       const { answers = [] } = subject.probes ?? {}
       if (layer2Nodes(subject).length > 0 || announcersIn(decisionsOf(subject, 'bgp')).length === 0) return undefined
       const asked = answers.flatMap(({ neighbors }) => neighbors).filter(({ onLink }) => onLink)
-      if (asked[0] === undefined || asked.some(one => one.answers.length > 0)) return undefined
+      if (asked[0] === undefined || asked.some(request => request.answers.length > 0)) return undefined
       const isNear = answers.some(({ reach = [] }) => reach.some(({ to, gateway }) => to === 'client' && !gateway))
       return (isNear ? fail : warn)(`clients in the nodes' subnet do not reach ${asked[0].ip}`, {
         cause: 'it lies in that subnet, and only BGP announces it, so nobody answers ARP or NDP',
@@ -152,7 +152,7 @@ function nobody(reason: ReasonCode, details: Details): Finding {
   return fail('no node announces the Service', { reason, ...details })
 }
 
-/** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */
+/** The nodes that advertisements select and the nodes with endpoints, if no node is in both groups. */
 function apartIn(subject: ServiceSubject): { selected: string; passedOver: string } | undefined {
   const nodes = endpointNodes(subject)
   const causes = PROTOCOLS.flatMap(protocol => causesIn(subject, protocol))
@@ -193,7 +193,7 @@ function adviceOnCondition(name: string, { cluster }: ServiceSubject): string {
 /** With policy Local, a Pod that is ready on a node that may not announce does not help. */
 function unreadyOn(nodes: readonly string[], subject: ServiceSubject): Finding | undefined {
   const pod = subject.cluster.backends?.find(
-    one => whyIdle(one) !== undefined && nodes.includes(one.spec?.nodeName ?? ''),
+    backend => whyIdle(backend) !== undefined && nodes.includes(backend.spec?.nodeName ?? ''),
   )
   if (pod === undefined) return undefined
   return fail(`with externalTrafficPolicy Local only ${pod.spec!.nodeName} may announce the Service`, {

@@ -46,7 +46,7 @@ export const CONFIGURATION = defineProblems([
       const effect = hasNone
         ? 'restarted speakers have no configuration'
         : 'the last valid configuration stays in force'
-      // What it names may exist in another namespace.
+      // An object that the error names may exist in another namespace.
       return fail(`${what} is not valid`, {
         impact: effect,
         cause: quoted(cause),
@@ -56,7 +56,9 @@ export const CONFIGURATION = defineProblems([
     },
     config({ cluster }) {
       const parsed = parsedConfig(cluster.snapshot)
-      return 'problems' in parsed ? parsed.problems.map(one => fail(formatProblem(one), { fix: one.hint })) : undefined
+      return 'problems' in parsed
+        ? parsed.problems.map(error => fail(formatProblem(error), { fix: error.hint }))
+        : undefined
     },
   },
   {
@@ -95,7 +97,7 @@ export const CONFIGURATION = defineProblems([
       return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
         const processes = group.map(({ process }) => process)
         const evidence = [`${shortList(processes)}: ${refused}`]
-        const refusal = speakers.find(one => one.refused === refused && one.refusal)?.refusal
+        const refusal = speakers.find(speaker => speaker.refused === refused && speaker.refusal)?.refusal
         const cause = causeOf(refused, refusal)
         if (refusal?.code === 'reloadFailed' && mayBeOver(subject))
           return unknown('frr-k8s reports an error of its last reload, which may be over', {

@@ -141,7 +141,8 @@ function aboutClosed(closed: Tested, subject: ServiceSubject): Details {
   const name = pod === undefined ? 'the endpoint' : `Pod ${pod}`
   const sockets = `ss -lntu in ${name}`
   const working = testedIn(subject).filter(other => other.port === port && other.answered.length > 0)
-  if (node !== undefined && own === undefined && tried.every(one => one.isRefused === false && !one.answersPing))
+  const isOutOfReach = tried.every(({ isRefused, answersPing }) => isRefused === false && !answersPing)
+  if (node !== undefined && own === undefined && isOutOfReach)
     return {
       fix: `look at ${node}, whose speaker cannot be queried either`,
       candidates: whyOutOfReach(node),

@@ -106,6 +106,7 @@ function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known
 
 function areAllSilent(gathered: Gathered): boolean {
   const running = runningOn(gathered)
-  const isSilent = (name: string) => gathered.answers.silent.some(one => one.node === name && one.isUnreachable)
+  const isSilent = (name: string) =>
+    gathered.answers.silent.some(({ node, isUnreachable }) => node === name && isUnreachable)
   return running.length > 0 && running.every(isSilent)
 }

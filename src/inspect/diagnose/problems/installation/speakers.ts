@@ -154,13 +154,12 @@ function notReady(gathered: Gathered) {
   const running = runningOn(gathered)
   return [...membersOf(gathered.cluster).absent]
     .filter(([node]) => running.includes(node))
-    .map(([node, reason]) =>
-      warn(`the speaker on ${node} runs, but ${reason.code === 'nodeNotReady' ? 'its node ' : ''}is not ready`, {
-        node,
-        ...(reason.code === 'nodeNotReady' && { impact: 'it may attract traffic for Pods that are gone' }),
-        ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)),
-      }),
-    )
+    .map(([node, reason]) => {
+      const details = { node, ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)) }
+      if (!details.isNodeFault) return warn(`the speaker on ${node} runs, but is not ready`, details)
+      const impact = 'it may attract traffic for Pods that are gone'
+      return warn(`the speaker on ${node} runs, but its node is not ready`, { ...details, impact })
+    })
 }
 
 function withoutDaemon(node: string, { cluster, clues }: Known): Details | undefined {
@@ -185,7 +184,7 @@ function whyDown(node: string, reason: Reason, known: Known): Details {
   }
 }
 
-/** For one node, or for all: the Pod waits for the scheduler, or was never created. */
+/** Why one node, or every node, has no speaker: the Pod waits for the scheduler, or was never created. */
 function whyMissing(node: string | undefined, known: Known): Details {
   const { cluster } = known
   const waiting = podsOf('speaker', cluster.pods).find(
@@ -215,7 +214,7 @@ function exclusionOf(name: string, known: Known) {
   return placement && node && !speakerOn(name, known.cluster) ? whyExcluded(placement, node) : undefined
 }
 
-/** While no node announces the Service: those that lack nothing but a speaker. */
+/** While no node announces the Service: the nodes that lack nothing but a speaker. */
 function onlyCandidates(subject: ServiceSubject): string[] {
   const decisions = [...decisionsOf(subject, 'layer2'), ...decisionsOf(subject, 'bgp')]
   if (announcersIn(decisions).length > 0 || podsOf('speaker', subject.cluster.pods).length === 0) return []

@@ -92,7 +92,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
         ...(layer2Nodes(subject).length > 0 ? byLayer2 : []),
         { cause: 'a route or firewall blocks the path', test: `traceroute ${ip} on the client ends before the nodes` },
       ]
-      // Its reply to a ping has arrived, so its ARP entry and the routes are right.
+      // The client's reply to a ping has arrived, so its ARP entry and the routes are right.
       const isReached = subject.client !== undefined && subject.probes?.roundTrips?.some(trip => trip.arrivedOn)
       const candidates = [
         { cause: 'nobody has connected', test: 'you did not try in that time, or tried from a node or Pod' },
@@ -116,7 +116,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
       })
       const found = [...works, ...deaf]
       if (found.length === 0 && captured.answers.length === 0) found.push(unknown('no speaker could listen'))
-      return found.map(one => ({ ...one, check: CHECK }))
+      return found.map(finding => ({ ...finding, check: CHECK }))
     },
   },
 ])
@@ -130,7 +130,7 @@ function adviceFor({ status }: Loss, fix: string, subject: ServiceSubject): Deta
   }
 }
 
-/** A speaker reads the filter only on the interfaces on which it expects clients. */
+/** A speaker reads rp_filter only on the interfaces on which it expects clients. */
 function unreadRpFilter({ node, from, arrivedOn }: Loss, subject: ServiceSubject): string {
   if (from.includes(':') || probeOn(node, subject)?.interfaces.some(({ name }) => name === arrivedOn)) return ''
   return `see whether rp_filter drops it on ${arrivedOn} (nstat -az TcpExtIPReversePathFilter grows); if not, `

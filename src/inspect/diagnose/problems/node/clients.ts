@@ -143,7 +143,7 @@ export const CLIENTS = defineProblems([
   },
 ])
 
-/** Some CNIs do not use the Pod ranges of Nodes. Then it shows in the routes: a node is the gateway to the client. */
+/** Some CNIs do not use the Pod ranges of Nodes. A client is then in the Pod network if its gateway is a node. */
 function podNetworkOf(client: string, { cluster, probes }: ServiceSubject): string | undefined {
   const { nodes = [] } = cluster.snapshot
   for (const { metadata, spec } of nodes) {
@@ -153,7 +153,7 @@ function podNetworkOf(client: string, { cluster, probes }: ServiceSubject): stri
   for (const { reach = [], connections } of probes?.answers ?? []) {
     const gateway = reach.find(({ to }) => to === 'client')?.gateway
     const host = nodeWith(gateway ?? '', nodes)
-    if (host !== undefined && connections.some(one => one.gateway === gateway && one.on === host))
+    if (host !== undefined && connections.some(route => route.gateway === gateway && route.on === host))
       return `the Pod network of ${host}, by the routes of the nodes`
   }
   return undefined
@@ -169,7 +169,7 @@ function withoutRouteBack(node: string, { interface: name, rejectedBy }: ClientP
       fix: `on ${node}, remove that entry or what sets it (a CNI, a VPN, a ban): ip route show table all, ip rule`,
     })
   const lacks = client ? `route back to ${client}` : 'default route, and cannot answer clients in other networks'
-  const { gateway = 'ROUTER' } = reachOfAll(subject).find(one => one.interface === name) ?? {}
+  const { gateway = 'ROUTER' } = reachOfAll(subject).find(route => route.interface === name) ?? {}
   return report(`${node} has no ${lacks}`, {
     node,
     fix: `ip route add ${client ?? 'default'} via ${gateway} dev ${name}`,
@@ -187,7 +187,7 @@ function filtered(
 ): Finding[] {
   return clients.flatMap(({ interface: name, isAccepted, back }) => {
     if (back === undefined || isAccepted) return []
-    const strict = interfaces.find(one => one.name === name)?.rpFilter
+    const strict = interfaces.find(link => link.name === name)?.rpFilter
     const loosen = `sysctl -w ${looseRpFilter(name, interfaces)}`
     return report(`${node} drops packets from ${client ?? DEFAULT_CLIENTS} that arrive on ${name}`, {
       cause: `replies would leave by ${back}, and rp_filter is ${strict}`,

@@ -10,7 +10,7 @@ import { crosses, mayEndAt } from '../../path/model.ts'
 import { pathOf } from '../../path/observe.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
-/** From this share on, a burst can fill the table. */
+/** If this share of the conntrack table is in use, a burst can fill it. */
 const NEARLY_FULL = 0.95
 
 const IGNORED_BY_KUBE_PROXY = ['service.kubernetes.io/service-proxy-name', 'service.kubernetes.io/headless']
@@ -27,7 +27,7 @@ export const NODE = defineProblems([
       ...entries(subject)
         .filter(({ node }) => !forwardsAll(node, subject))
         .flatMap(facts => forwardingOff(facts, addressesOf(subject), () => fail)),
-      // It hurts only if packets of other nodes do not reach its Pods, which this then explains.
+      // On a node that does not announce, the setting matters only if other nodes do not reach its Pods.
       ...(subject.probes?.answers ?? [])
         .filter(
           ({ node }) =>
@@ -40,7 +40,7 @@ export const NODE = defineProblems([
       if (facts === undefined || facts instanceof Error) return undefined
       // No client may arrive on an interface without the default route, such as one for storage.
       const isNeeded = (name: string) =>
-        facts.clients.some(({ back }) => back === name) || facts.interfaces.every(one => !one.isForwarding)
+        facts.clients.some(({ back }) => back === name) || facts.interfaces.every(link => !link.isForwarding)
       return forwardingOff(facts, [], name => (isNeeded(name) ? fail : warn))
     },
   },
@@ -116,7 +116,7 @@ export const NODE = defineProblems([
   },
 ])
 
-/** The speaker does not say which family it is, so the advice has that of each address. */
+/** The speaker does not say for which family forwarding is off, so the advice covers every address. */
 function forwardingOff(
   { node, interfaces }: NodeFacts,
   addresses: readonly string[],
@@ -138,5 +138,5 @@ function forwardingOff(
 
 function forwardsAll(node: string, subject: ServiceSubject): boolean {
   const own = pathOf(subject).observations.filter(({ through, start }) => through === node && start === 'link')
-  return own.length > 0 && own.every(one => crosses(one, 'node', 'forwarded'))
+  return own.length > 0 && own.every(flow => crosses(flow, 'node', 'forwarded'))
 }

@@ -74,7 +74,7 @@ export const OUTSIDE_PINGS = defineProblems([
         hasListened(subject)
       if (subject.client === undefined || trips[0] === undefined || isKnown) return undefined
       const { node, host, address } = trips[0]
-      const { gateway, defaultGateway } = reachOfAll(subject).find(one => one.node === node) ?? {}
+      const { gateway, defaultGateway } = reachOfAll(subject).find(route => route.node === node) ?? {}
       const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
       const wrongRoute = {
         cause: `that route, static or learnt by BGP, is wrong, and ${gateway} does not forward the answers`,
@@ -146,7 +146,7 @@ function hasListened({ captured }: ServiceSubject): boolean {
 
 function candidatesFor({ node, from: host, address = '' }: Loss, subject: ServiceSubject): Candidate[] {
   const { reach = [] } = probeOn(node, subject)!
-  const isNear = host !== subject.client || reach.some(one => one.address === host && one.gateway === undefined)
+  const isNear = host !== subject.client || reach.some(route => route.address === host && route.gateway === undefined)
   const isRouted = layer2Nodes(subject).length === 0
   const taken = {
     cause: `the netmask, routes (VPN, Docker network, static route) or addresses of ${host} misdirect ${address}`,
