@@ -1,8 +1,6 @@
-// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one's native manifest
-// as it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart
-// of the speakers, each time from 135 seconds after the last change. With --upstream, that program then replaces our
-// speakers, and the target is that each of ours has used less CPU time than any of these. Needs root, and the programs
-// that `npm run test:cluster` installs.
+// Measures what an idle node costs on real Kubernetes: three nodes, deploy/all-in-one's manifest with high availability,
+// and many layer 2 Services, from 135 seconds after the last change. With --upstream, that program then replaces our
+// speakers and node agents, and the target is that both together have used no more CPU time than it does. Needs root.
 // With --ingresses it measures fast endpoint removal instead, without and with the back ends of so many Ingresses.
 // Run: npm run bench -- idle-cluster [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM | --ingresses=N]
 
@@ -24,7 +22,7 @@ import {
 } from '../test/framework/kubernetes/setup/start.ts'
 import { until } from '../test/framework/until.ts'
 import { ALL_BY_LAYER_2, ingressYaml, poolYaml, serviceYaml, workloadYaml } from '../test/framework/workloads/index.ts'
-import { difference, memoryOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
+import { difference, memoryOf, pssMiBOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
   options: {
@@ -36,6 +34,9 @@ const { values: given } = parseArgs({
   },
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
+const WITH_HIGH_AVAILABILITY = 'deploy/all-in-one/metallb-native-high-availability.yaml'
+const WITHOUT_HIGH_AVAILABILITY = 'deploy/all-in-one/metallb-native.yaml'
+const POOL = '10.200.0.0/18'
 const UPSTREAM_IN_POD = '/upstream-speaker'
 /** A speaker repeats its gratuitous packets for two minutes after it has taken addresses from another one. */
 const SETTLE_MS = 135_000
@@ -44,7 +45,7 @@ const SLOW_MS = 600_000
 const count = Number(given.services)
 
 const CONFIGURATION =
-  poolYaml('lan', '10.200.0.0/18') +
+  poolYaml('lan', POOL) +
   ALL_BY_LAYER_2 +
   workloadYaml('DaemonSet', 'web', { containers: [{ name: 'web', image: BUSYBOX_IMAGE }] })
 
@@ -52,7 +53,7 @@ const kubectlCommand = (args: string) => [...onClient(CLUSTER), 'kubectl', ...ar
 const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input, timeoutMs: SLOW_MS })
 
 async function install(): Promise<void> {
-  await kubectl('apply -f deploy/all-in-one/metallb-native.yaml')
+  await kubectl(`apply -f ${given.ingresses === undefined ? WITH_HIGH_AVAILABILITY : WITHOUT_HIGH_AVAILABILITY}`)
   await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
   const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
   await until(isConfigured, 'the webhook to answer')
@@ -66,15 +67,18 @@ async function createServices(): Promise<void> {
   await until(async () => (await statuses()).trim().split('\n').length >= count, `${count} Services to be announced`)
 }
 
-/**
- * As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile.
- */
-async function restartSpeakers(): Promise<void> {
-  await kubectl('rollout restart --namespace=metallb-system daemonset/speaker')
-  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
+/** A node agent has more to do once its node has had connections, as every node of a real cluster has. */
+async function useServices(): Promise<void> {
+  const addresses = await kubectl('get services --output=jsonpath={..ingress[0].ip}')
+  const urls = addresses.split(' ').map(address => `http://${address}/static`)
+  await must([...onClient(CLUSTER), 'ip', 'route', 'replace', POOL, 'dev', 'eth0'])
+  await must(
+    [...onClient(CLUSTER), 'curl', '--noproxy', '*', '--silent', '--retry', '3', '--retry-all-errors', ...urls],
+    { timeoutMs: SLOW_MS },
+  )
 }
 
-/** The Pods stay as they are, but for the program. It needs permissions that ours does not have. */
+/** Upstream's program runs in the Pods of our speakers. It needs permissions that ours does not have. */
 async function switchToUpstream(program: string): Promise<void> {
   const mount = { name: 'program', mountPath: UPSTREAM_IN_POD }
   const spec = {
@@ -85,6 +89,8 @@ async function switchToUpstream(program: string): Promise<void> {
   await kubectl(
     'create clusterrolebinding upstream --clusterrole=cluster-admin --serviceaccount=metallb-system:speaker',
   )
+  await kubectl('delete --namespace=metallb-system daemonset/return-path')
+  await kubectl(`apply -f ${WITHOUT_HIGH_AVAILABILITY} --selector=component=speaker`)
   await kubectl(`patch --namespace=metallb-system daemonset/speaker --patch=${patch}`)
   await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
   // It writes its events and status objects at a limited rate.
@@ -117,8 +123,7 @@ function changes(): Record<string, () => Promise<unknown>> {
       '--remove-backend-endpoints': () => enable('remove-backend-endpoints'),
     }
   return {
-    'new Services': createServices,
-    'a restart': restartSpeakers,
+    'a request to each Service': () => createServices().then(useServices),
     ...(given.upstream !== undefined && { 'the switch to upstream': () => switchToUpstream(given.upstream!) }),
   }
 }
@@ -139,6 +144,7 @@ function daemons(): { name: string; pid: number }[] {
 
 function programOf(commandLine: string): string | undefined {
   if (commandLine.startsWith(UPSTREAM_IN_POD)) return "upstream's speaker"
+  if (commandLine.includes('metallb.js\0return-path\0')) return 'node agent'
   return /metallb\.js\0(speaker|controller)\0/.exec(commandLine)?.[1]
 }
 
@@ -156,7 +162,7 @@ async function measureMinute(title: string) {
   const used = before.map(({ name, pid, threads }) => ({
     name,
     threads: difference(threads, threadsOf(pid)),
-    memory: memoryOf(pid),
+    memory: { ...memoryOf(pid), pssMiB: pssMiBOf(pid) },
   }))
   return { title, load: loadavg()[0]!, daemons: used }
 }
@@ -172,11 +178,11 @@ function print({ title, load, daemons }: Awaited<ReturnType<typeof measureMinute
   const rows = daemons.flatMap(({ name, threads, memory }) => {
     const shown = given.threads ? threads.filter(({ wakeUps }) => wakeUps > 0) : []
     return [
-      rowOf(`  ${name}`, threads, `${memory.rssMiB.toFixed(0)} / ${memory.peakMiB.toFixed(0)}`),
+      rowOf(`  ${name}`, threads, [memory.pssMiB, memory.rssMiB, memory.peakMiB].map(Math.round).join(' / ')),
       ...shown.map(thread => rowOf(`    thread ${thread.name}`, [thread])),
     ]
   })
-  const header = [`${title}, load ${load.toFixed(1)}`, 'CPU, ms', 'wake-ups a second', 'MiB: now / peak']
+  const header = [`${title}, load ${load.toFixed(1)}`, 'CPU, ms', 'wake-ups a second', 'MiB: PSS / RSS / peak']
   console.log(table([header, ...rows]))
 }
 
@@ -202,6 +208,18 @@ const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
 const measured = minutes.flatMap(({ daemons }) => daemons)
-const cpuMsOf = (program: string) =>
-  measured.filter(({ name }) => name.startsWith(program)).map(({ threads }) => total(threads, 'cpuMs'))
-if (Math.max(...cpuMsOf('speaker')) >= Math.min(...cpuMsOf('upstream'))) process.exitCode = 1
+function meanCpuMsOf(program: string): number {
+  const processes = measured.filter(({ name }) => name.startsWith(program))
+  return (
+    total(
+      processes.flatMap(({ threads }) => threads),
+      'cpuMs',
+    ) / processes.length
+  )
+}
+if (given.upstream !== undefined) {
+  const oursMs = meanCpuMsOf('speaker') + meanCpuMsOf('node agent')
+  const upstreamMs = meanCpuMsOf('upstream')
+  console.log(`A node needs ${oursMs.toFixed(0)} ms in a minute, and ${upstreamMs.toFixed(0)} ms with upstream.`)
+  if (oursMs > upstreamMs) process.exitCode = 1
+}

@@ -50,6 +50,10 @@ export interface PassingKernel {
   leasedRoutes(): PassingRoute[] | undefined
   /** Also repairs. Keeps the lease and what is held. */
   install(rules: PassingRules): void
+  /** False if another program has removed or replaced the rules. */
+  isIntact(): boolean
+  /** Whether `held` may have changed since the last call. It costs much less than `held`. */
+  hasHeldChanged(): boolean
   /** Where the node has had a connection. The kernel adds to them. */
   held(): LinkAddress[]
   changeHeld(change: { readonly add?: readonly LinkAddress[]; readonly remove?: readonly LinkAddress[] }): void

@@ -1,4 +1,4 @@
-import { LinuxNodeNetwork } from '../../adapters/linux/index.ts'
+import { interfaceIndex } from '../../adapters/linux/ffi.ts'
 import { hasTranslatedConnection } from '../../adapters/linux/netlink/conntrack.ts'
 import { kubeProxyRulesCheck } from '../../adapters/linux/nftables/index.ts'
 import { systemStreams } from '../../adapters/system/tcp.ts'
@@ -8,11 +8,10 @@ import { type Clock, KUBE_PROXY_PORT } from '../../ports/index.ts'
 
 /** Resolves after the first query, so that no feature reports a problem for lack of it. */
 export async function detectDataPlane(clock: Clock): Promise<DataPlaneDetector> {
-  const network = new LinuxNodeNetwork()
   const detector = new DataPlaneDetector({
     healthPort: { address: parseAddress('127.0.0.1')!, port: KUBE_PROXY_PORT },
     get: httpGet(systemStreams, clock),
-    hasInterface: name => network.mtuOf(name) !== undefined,
+    hasInterface: name => interfaceIndex(name) !== 0,
     netfilter: { hasKubeProxyRules: kubeProxyRulesCheck(), hasTranslatedConnection },
     clock,
   })

@@ -48,6 +48,11 @@ export class HolderLink {
     return this.#held.length > 0
   }
 
+  get hasOverduePeer(): boolean {
+    for (const peer of this.#peers.values()) if (peer.areClaimsOverdue) return true
+    return false
+  }
+
   /** Whether the node's firewall lets passed packets out. If not, clients are better off with a reset. */
   get isOutputOpen(): boolean {
     return this.#isOutputOpen

@@ -1,5 +1,5 @@
 /** The UDP messages: three bytes of magic, one of type, and addresses of the packet's own IP family. */
-import { type Address, addressBytes, addressFromBytes, BITS, type Family } from '../../core/ip/index.ts'
+import { type Address, addressBytes, BITS, type Family } from '../../core/ip/index.ts'
 
 export const MAGIC: readonly number[] = [0x6d, 0x6b, 0x63]
 
@@ -44,7 +44,14 @@ export function decodeMessage(bytes: Uint8Array, family: Family): Message | unde
   if (bytes[MAGIC.length] === TYPES.echo) return { type: 'echo' }
   if (bytes[MAGIC.length] !== TYPES.claim) return undefined
   const addresses: Address[] = []
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   for (let at = HEADER_BYTES; at < bytes.length; at += size)
-    addresses.push(addressFromBytes(bytes.subarray(at, at + size))!)
+    addresses.push({ family, value: valueAt(view, at, family) })
   return { type: 'claim', addresses }
+}
+
+/** Reads whole words, because a node decodes every address of the cluster each second. */
+function valueAt(view: DataView, at: number, family: Family): bigint {
+  if (family === 'ipv4') return BigInt(view.getUint32(at))
+  return (view.getBigUint64(at) << 64n) | view.getBigUint64(at + 8)
 }

@@ -32,6 +32,14 @@ export class LinuxPassing implements PassingKernel {
     for (const table of this.#tables) table.install(rules)
   }
 
+  isIntact(): boolean {
+    return this.#tables.every(table => table.isIntact())
+  }
+
+  hasHeldChanged(): boolean {
+    return this.#tables.some(table => table.hasHeldChanged())
+  }
+
   held(): LinkAddress[] {
     return this.#tables.flatMap(table => table.held())
   }

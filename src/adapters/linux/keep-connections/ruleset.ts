@@ -22,9 +22,9 @@ import { type Chain, concatenation, HOOKS, type NftSet, TYPES } from '../nftable
 /**
  * Packets are passed on only while the node agent renews this lease. Without the agent, nothing would remove a next hop
  * that dies, and its clients would hang. The lease is long enough for the pull of a new image, and for kubelet's
- * back-off of 10, 20 and 40 s.
+ * back-off of 10, 20 and 40 s. It is renewed every 10 s, so at least 60 s are left.
  */
-const LEASE_MS = 60_000
+const LEASE_MS = 70_000
 const MAX_HELD = 65_536
 
 /**

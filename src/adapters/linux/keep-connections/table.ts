@@ -20,11 +20,14 @@ export class PassingTable {
   readonly #port: number
   /** A copy of the set `held`, from which it is restored if another program flushes the ruleset. */
   #held: readonly InterfaceElement[] = []
+  readonly #hasHeldChanged: () => boolean
+  #hasAddresses = false
 
   constructor(table: SyncedTable, port: number) {
     this.#family = table.family
     this.#table = table
     this.#port = port
+    this.#hasHeldChanged = table.changeCheckOf(byName('held'))
   }
 
   test(): void {
@@ -46,12 +49,22 @@ export class PassingTable {
   install(rules: PassingRules): void {
     const table = this.#table
     const contents = this.#contentsOf(rules)
+    this.#hasAddresses = contents.addresses!.length > 0
     const sets = setsOf(this.#family).map(set => ({ ...set, elements: contents[set.name] }))
     const chains = chainsOf(this.#family, this.#port, rules.resetsUnknown)
     table.write({ sets, chains }, () => [
       ...table.additions(byName('held'), encodeInterfaces(this.#readHeld())),
       ...table.additions(LEASE, this.#elementsOf(LEASE)),
     ])
+  }
+
+  isIntact(): boolean {
+    return this.#table.isIntact()
+  }
+
+  hasHeldChanged(): boolean {
+    // Most clusters use only one IP family.
+    return this.#hasAddresses && this.#hasHeldChanged()
   }
 
   outputTests(): OutputTest[] {

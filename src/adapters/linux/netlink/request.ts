@@ -13,7 +13,7 @@ export const NLM_F_CREATE = 0x400
 export const NLM_F_APPEND = 0x800
 
 const NLM_F_REQUEST = 0x1
-const NLM_F_DUMP = 0x300
+export const NLM_F_DUMP = 0x300
 const NLMSG_ERROR = 2
 const NLMSG_DONE = 3
 export const NLA_F_NESTED = 0x8000
@@ -107,6 +107,11 @@ export class NetlinkClient {
   /** The bodies of all messages of a dump. @throws SystemError that begins with `what` */
   dump(what: string, type: number, header: Uint8Array, attributes: readonly Attribute[] = []): Generator<Uint8Array> {
     return this.#exchange(what, encodeRequest(type, header, attributes, NLM_F_DUMP))
+  }
+
+  /** Like `dump`, for a request that is encoded once and sent often. */
+  answersTo(what: string, request: Uint8Array): Uint8Array[] {
+    return [...this.#exchange(what, request)]
   }
 
   close(): void {

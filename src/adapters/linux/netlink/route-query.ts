@@ -38,6 +38,8 @@ const NDA_DST = 1
 const NDA_LLADDR = 2
 
 const LITTLE = endianness() === 'LE'
+/** All queries share it. A buffer for each would cause most of an idle daemon's garbage collections. */
+const ANSWER = Buffer.allocUnsafeSlow(65536)
 
 /** The route to an address. */
 export interface RouteLookup {
@@ -58,7 +60,6 @@ interface LinkDetails {
 
 export class RouteQuery {
   readonly #fd = socket(AF_NETLINK, SOCK_RAW, NETLINK_ROUTE)
-  readonly #buffer = Buffer.allocUnsafeSlow(65536)
 
   /**
    * The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an
@@ -176,9 +177,9 @@ export class RouteQuery {
   ): DataView {
     const request = encodeRequest(type, header, attributes)
     if (send(this.#fd, request, request.length, 0) < 0) throw new SystemError('netlink send', errno())
-    const length = recv(this.#fd, this.#buffer, this.#buffer.length, MSG_DONTWAIT)
+    const length = recv(this.#fd, ANSWER, ANSWER.length, MSG_DONTWAIT)
     if (length < HEADER) throw new SystemError('netlink recv', errno())
-    const { buffer, byteOffset } = this.#buffer
+    const { buffer, byteOffset } = ANSWER
     const message = new DataView(buffer, byteOffset, length)
     const body = new DataView(buffer, byteOffset + HEADER, message.getUint32(0, LITTLE) - HEADER)
     if (message.getUint16(4, LITTLE) === NLMSG_ERROR) throw new SystemError('netlink', -body.getInt32(0, LITTLE))

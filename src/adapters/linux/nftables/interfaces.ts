@@ -2,6 +2,7 @@
  * Rules and sets have the names of interfaces, and not their indexes. Administrators save their firewall with
  * `nft list ruleset`, and `nft` refuses the whole file if it cannot find the index of an interface, as at boot.
  */
+import { interfaceIndex } from '../ffi.ts'
 import { readUint32, uint32 } from '../netlink/request.ts'
 import { queryKernel } from '../netlink/route-query.ts'
 import { compare, load, NFT_META_IIFNAME, type Statement } from './expressions.ts'
@@ -44,10 +45,10 @@ export function encodeIndexes(elements: readonly InterfaceElement[]): Element[] 
 
 /** Leaves out the elements of interfaces that are gone. */
 export function decodeInterfaces(elements: readonly Element[]): InterfaceElement[] {
-  const indexOf = cached((name: string) => queryKernel(query => query.link(name).index))
+  const indexOf = cached(interfaceIndex)
   return elements.flatMap(({ key, value }) => {
     const index = indexOf(Buffer.from(key.subarray(0, key.indexOf(0))).toString())
-    return index === undefined ? [] : { index, restOfKey: key.subarray(NAME_BYTES), value }
+    return index === 0 ? [] : { index, restOfKey: key.subarray(NAME_BYTES), value }
   })
 }
 

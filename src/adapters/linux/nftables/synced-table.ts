@@ -26,7 +26,7 @@ export class SyncedTable extends NftTable {
    * `atCreation` returns further netlink messages for that case.
    */
   write({ sets, chains }: Ruleset, atCreation: () => Buffer[] = () => []): void {
-    const isIntact = isDeepStrictEqual(chains, this.#written?.chains) && this.hasRulesOf(chains)
+    const isIntact = isDeepStrictEqual(chains, this.#written?.chains) && this.isIntact()
     const contents = new Map(sets.map(({ name, elements = [] }) => [name, contentsOf(elements)]))
     const changes = [...contents].flatMap(([set, after]) => {
       const before: Contents = isIntact ? this.#written!.contents.get(set)! : new Map()
@@ -35,6 +35,11 @@ export class SyncedTable extends NftTable {
     this.#written = undefined
     this.commit([...(isIntact ? [] : [...this.replacement(sets, chains), ...atCreation()]), ...changes])
     this.#written = { chains, contents }
+  }
+
+  /** Whether the kernel still has the rules that this process wrote last. */
+  isIntact(): boolean {
+    return this.#written !== undefined && this.hasRulesOf(this.#written.chains)
   }
 
   remove(): void {

@@ -8,6 +8,7 @@ import {
   type NetlinkClient,
   NLM_F_APPEND,
   NLM_F_CREATE,
+  NLM_F_DUMP,
   readText,
   recordsOf,
   uint32,
@@ -165,15 +166,22 @@ export class NftTable {
   /** Sorted by key. Undefined if the set does not exist. */
   elementsOf(set: string): Element[] | undefined {
     const bytesOf = (nested: Uint8Array | undefined) => nested && attributesOf(nested).get(NFTA_DATA_VALUE)
-    try {
-      return [...this.#dump('list an nftables set', GETSETELEM, [[ELEMENTS.set, set]])]
-        .flatMap(body => recordsOf(attributesOf(body, 4).get(ELEMENTS.list)))
-        .map(record => attributesOf(record, 4))
-        .map(parts => ({ key: bytesOf(parts.get(ELEMENT.key))!, value: bytesOf(parts.get(ELEMENT.value)) }))
-        .sort((a, b) => Buffer.compare(a.key, b.key))
-    } catch (error) {
-      if (error instanceof SystemError && error.code === 'ENOENT') return undefined
-      throw error
+    return unlessMissing(() => [...this.#dump('list an nftables set', GETSETELEM, [[ELEMENTS.set, set]])])
+      ?.flatMap(body => recordsOf(attributesOf(body, 4).get(ELEMENTS.list)))
+      .map(record => attributesOf(record, 4))
+      .map(parts => ({ key: bytesOf(parts.get(ELEMENT.key))!, value: bytesOf(parts.get(ELEMENT.value)) }))
+      .sort((a, b) => Buffer.compare(a.key, b.key))
+  }
+
+  /** The returned function says whether the set may have changed since its last call. It decodes no element. */
+  changeCheckOf(set: string): () => boolean {
+    const request = this.#message(GETSETELEM, [[ELEMENTS.set, set]], NLM_F_DUMP)
+    let known: Uint8Array[] | undefined
+    return () => {
+      const before = known
+      known = unlessMissing(() => this.#netlink.answersTo('list an nftables set', request))
+      if (known === undefined || known.length !== before?.length) return true
+      return known.some((answer, at) => Buffer.compare(answer, before[at]!) !== 0)
     }
   }
 
@@ -244,6 +252,15 @@ export class NftTable {
 
   #dump(what: string, type: number, attributes: readonly Attribute[] = []): Iterable<Uint8Array> {
     return this.#netlink.dump(what, type, this.#header, [[1, this.#name], ...attributes])
+  }
+}
+
+function unlessMissing<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof SystemError && error.code === 'ENOENT') return undefined
+    throw error
   }
 }
 

@@ -1,4 +1,5 @@
 /** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
+import type { NodeResource } from '../../../api/index.ts'
 import { type Address, sameAddress } from '../../../core/ip/index.ts'
 import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
 import {
@@ -18,6 +19,7 @@ import { Alarm } from '../../shared/alarm.ts'
 import { ServiceAddresses } from '../addresses.ts'
 import type { FeatureOptions } from '../feature.ts'
 import { PodNetwork } from '../pod-network.ts'
+import { FirewallCheck } from './firewall-check.ts'
 import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
 import { type Problem, problemsOf, whyOff } from './problems.ts'
@@ -40,10 +42,8 @@ const op = 'keepConnections'
  * on, by renewing their lease. The node's speaker waits for that.
  */
 const LISTEN_TICKS = 8
-const RENEWAL_TICKS = 4
-/** How often the rules are checked, and written again if another program has removed them. */
+/** How often the lease is renewed, and the rules are written again if another program has removed them. */
 const RESYNC_TICKS = 40
-const OUTPUT_TEST_TICKS = 20
 const RELEASE_TICKS = 240
 /**
  * The set of addresses with connections is polled, because the kernel does not report additions. A large set is read
@@ -59,16 +59,20 @@ export class KeepConnections implements Task {
   readonly #links: Links
   readonly #held: HeldAddresses
   readonly #silentHolders: SilentHolders
+  readonly #firewall: FirewallCheck
   readonly #services = new ServiceAddresses()
   #addresses: ReadonlyMap<bigint, Address> = new Map()
   #interfaces: readonly NetworkInterface[] = []
   #dataPlane: DataPlane
+  #node: NodeResource | undefined
   #pods = new PodNetwork()
   #routes: readonly PassingRoute[] = []
   #off: Problem | undefined
   #ticks = 0
   #leaseTick = LISTEN_TICKS
   #heldTick = 0
+  #claimCount = 0
+  #areClaimsOutdated = true
   #failure: string | undefined
   #unsubscribe = () => {}
 
@@ -80,6 +84,7 @@ export class KeepConnections implements Task {
     this.#links = new Links({ socket, port, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
     this.#silentHolders = new SilentHolders(options)
+    this.#firewall = new FirewallCheck(kernel)
   }
 
   start(): void {
@@ -123,33 +128,55 @@ export class KeepConnections implements Task {
     }
   }
 
+  /** Most ticks find no change, and then compute and write nothing. */
   #tick(): void {
-    const { interfaces, socket, port } = this.#options
     const ticks = this.#ticks
-    const isResync = ticks % RESYNC_TICKS === 0 || this.#failure !== undefined
-    const isOutdated = isResync || this.#services.hasChanged || interfaces() !== this.#interfaces
+    const isResync = ticks % RESYNC_TICKS === 0
+    const isOutdated = this.#hasInputChanged() || (isResync && this.#hasNodeChanged())
     if (isOutdated) this.#readNode()
     if (ticks === 0) this.#restore()
-    if (ticks >= this.#heldTick) this.#readHeld()
-    for (const { holders } of this.#links.all) holders.tick()
-    if (ticks % OUTPUT_TEST_TICKS === 1) this.#readOutputTests()
-    this.#silentHolders.update(this.#links.all)
-    const changed = this.#links.all.filter(({ holders }) => holders.takeChange())
-    if (isOutdated || changed.length > 0) this.#install()
-    if (ticks >= this.#leaseTick && ticks % RENEWAL_TICKS === 0)
-      for (const loopback of ['127.0.0.1', '::1']) socket.send(headerOf('renewal'), loopback, port)
-    if (ticks % OUTPUT_TEST_TICKS === 0) this.#testOutput()
+    if (ticks >= this.#heldTick) this.#updateClaims()
+
+    const links = this.#links.all
+    for (const { holders } of links) holders.tick()
+    this.#firewall.tick(links)
+    this.#silentHolders.update(links)
+
+    const changedLinks = links.filter(({ holders }) => holders.takeChange())
+    const hasChanged = isOutdated || changedLinks.length > 0
+    if (hasChanged) this.#install()
+    if (hasChanged || isResync) this.#reportProblems()
+    if (hasChanged || isResync || ticks === this.#leaseTick) this.#renewLease()
     if (ticks % RELEASE_TICKS === 0) void this.#compareHeld()
+  }
+
+  #hasInputChanged(): boolean {
+    return this.#failure !== undefined || this.#services.hasChanged || this.#options.interfaces() !== this.#interfaces
+  }
+
+  /** Looks for the changes that cost too much to look for in every tick. */
+  #hasNodeChanged(): boolean {
+    const { kernel, dataPlane, network, nodes, node } = this.#options
+    const { message, cni } = dataPlane.current()
+    return (
+      !kernel.isIntact() ||
+      nodes.get({ name: node }) !== this.#node ||
+      message !== this.#dataPlane.message ||
+      cni !== this.#dataPlane.cni ||
+      whyOff(this.#dataPlane, network)?.code !== this.#off?.code
+    )
   }
 
   #readNode(): void {
     const { interfaces, dataPlane, network, nodes, node } = this.#options
-    this.#pods = new PodNetwork(nodes.get({ name: node }))
+    this.#node = nodes.get({ name: node })
+    this.#pods = new PodNetwork(this.#node)
     this.#addresses = new Map(this.#services.take().map(address => [address.value, address]))
     this.#interfaces = interfaces()
     this.#dataPlane = dataPlane.current()
     this.#off = whyOff(this.#dataPlane, network)
     this.#links.update(this.#off ? [] : this.#interfaces, address => this.#pods.isInRange(address))
+    this.#areClaimsOutdated = true
   }
 
   #restore(): void {
@@ -162,10 +189,15 @@ export class KeepConnections implements Task {
     }
   }
 
-  #readHeld(): void {
-    const held = this.#claims()
-    for (const link of this.#links.all) link.holders.hold(held.filter(one => isOn(link, one)).map(one => one.address))
-    this.#heldTick = this.#ticks + held.length / HELD_PER_TICK
+  #updateClaims(): void {
+    if (this.#options.kernel.hasHeldChanged() || this.#areClaimsOutdated) {
+      const claims = this.#claims()
+      for (const link of this.#links.all)
+        link.holders.hold(claims.filter(claim => isOn(link, claim)).map(claim => claim.address))
+      this.#claimCount = claims.length
+      this.#areClaimsOutdated = false
+    }
+    this.#heldTick = this.#ticks + this.#claimCount / HELD_PER_TICK
   }
 
   /** The addresses to which this node has connections. If the CNI hides its connections, that may be any address. */
@@ -174,21 +206,9 @@ export class KeepConnections implements Task {
     return this.#indexes().flatMap(index => [...this.#addresses.values()].map(address => ({ index, address })))
   }
 
-  #testOutput(): void {
-    for (const { holders, textOf } of this.#links.all)
-      if (holders.neighbor !== undefined) this.#options.kernel.testOutput(textOf(holders.neighbor))
-  }
-
-  #readOutputTests(): void {
-    for (const { index, family, isOpen } of this.#options.kernel.outputTests())
-      for (const { device, own, holders } of this.#links.all)
-        if (device.index === index && own.family === family) holders.isOutputOpen = isOpen
-  }
-
   #install(): void {
-    const { kernel, metrics, problems, port } = this.#options
-    const { all } = this.#links
-    this.#routes = all.flatMap(({ holders }) => holders.routes())
+    const { kernel, metrics } = this.#options
+    this.#routes = this.#links.all.flatMap(({ holders }) => holders.routes())
     kernel.install({
       addresses: [...this.#addresses.values()],
       links: this.#indexes(),
@@ -197,7 +217,18 @@ export class KeepConnections implements Task {
       resetsUnknown: !hasQuirk(this.#dataPlane.cni, 'sendsNoResets'),
     })
     metrics.gauge(KEEP_CONNECTIONS_METRICS.addresses).set(new Set(this.#routes.map(one => one.address.value)).size)
-    problems.update(this.#off ? [this.#off] : [...problemsOf(this.#dataPlane, all, port)])
+    this.#firewall.repeatSoon()
+  }
+
+  #reportProblems(): void {
+    const { problems, port } = this.#options
+    problems.update(this.#off ? [this.#off] : [...problemsOf(this.#dataPlane, this.#links.all, port)])
+  }
+
+  #renewLease(): void {
+    const { socket, port } = this.#options
+    if (this.#ticks < this.#leaseTick) return
+    for (const loopback of ['127.0.0.1', '::1']) socket.send(headerOf('renewal'), loopback, port)
   }
 
   /**
@@ -211,6 +242,7 @@ export class KeepConnections implements Task {
     try {
       if (this.#ticks === 0) await this.#held.adopt([...this.#addresses.values()], this.#indexes())
       else await this.#held.release(kernel.held().filter(({ address }) => mayEnd(address)))
+      this.#areClaimsOutdated = true
     } catch (error) {
       log.warn({ op, error, msg: "cannot compare this node's claims with its connections" })
     }

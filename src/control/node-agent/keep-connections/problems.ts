@@ -68,7 +68,7 @@ function* linkProblems({ device, own, holders }: Link, port: number, { cni }: Da
       message: `connections of ${shortList(filtered.sort())} are not kept on ${where}: ${cause}`,
     }
   }
-  if (holders.routes().some(route => route.holders > MAX_HOPS)) {
+  if (holders.peers('reachable').length > MAX_HOPS && holders.routes().some(route => route.holders > MAX_HOPS)) {
     const verb = hasQuirk(cni, 'hidesConnections') ? 'may have' : 'have'
     const cause = `more than ${MAX_HOPS} nodes on ${where} ${verb} connections to one address`
     yield { code: 'tooManyNodes', message: `${cause}; only the ${MAX_HOPS} with the lowest addresses keep them` }

@@ -36,6 +36,7 @@ export class SilentHolders {
 
   /** Call it in every tick. */
   update(links: readonly Link[]): void {
+    if (this.#silent.size === 0 && !links.some(({ holders }) => holders.hasOverduePeer)) return
     this.#silent = new Map()
     this.#holders = 0
     for (const link of links)
