@@ -11,7 +11,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { must, run } from '../src/lab/index.ts'
-import { BUSYBOX_IMAGE } from '../test/framework/kubernetes/setup/components.ts'
 import { metallbArchive } from '../test/framework/kubernetes/setup/images.ts'
 import {
   type ClusterOptions,
@@ -21,7 +20,14 @@ import {
   startCluster,
 } from '../test/framework/kubernetes/setup/start.ts'
 import { until } from '../test/framework/until.ts'
-import { ALL_BY_LAYER_2, ingressYaml, poolYaml, serviceYaml, workloadYaml } from '../test/framework/workloads/index.ts'
+import {
+  ALL_BY_LAYER_2,
+  ingressYaml,
+  poolYaml,
+  serviceYaml,
+  WEB_CONTAINER,
+  workloadYaml,
+} from '../test/framework/workloads/index.ts'
 import { difference, memoryOf, pssMiBOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
@@ -45,9 +51,7 @@ const SLOW_MS = 600_000
 const count = Number(given.services)
 
 const CONFIGURATION =
-  poolYaml('lan', POOL) +
-  ALL_BY_LAYER_2 +
-  workloadYaml('DaemonSet', 'web', { containers: [{ name: 'web', image: BUSYBOX_IMAGE }] })
+  poolYaml('lan', POOL) + ALL_BY_LAYER_2 + workloadYaml('DaemonSet', 'web', { containers: [WEB_CONTAINER] })
 
 const kubectlCommand = (args: string) => [...onClient(CLUSTER), 'kubectl', ...args.split(' ')]
 const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input, timeoutMs: SLOW_MS })
