@@ -6,7 +6,7 @@ import { isNamed, PARTS, type Part, partsOf, TIERS } from './parts.ts'
 import { Results } from './results.ts'
 import { runParts } from './run-parts.ts'
 import { commandOf, RUNNERS, type Runner } from './runners.ts'
-import { SUITES } from './suites.ts'
+import { runnerOfFiles } from './suites.ts'
 import { listOf, summaryOf } from './summary.ts'
 
 const USAGE = `usage: npm test -- [OPTION …] [PART or GROUP …]
@@ -30,8 +30,7 @@ function callRunner(runner: Runner, args: readonly string[]): void {
 function runFiles(files: readonly string[]): void {
   const scenario = files.map(file => /test\/cluster\/(?:.+\/)?(.+)\.test\.ts$/.exec(file)?.[1]).find(Boolean)
   if (scenario !== undefined) refuse(`a scenario needs its cluster: npm run test:cluster -- ${scenario}`)
-  const needsLittle = (file: string) => /^(src|test\/simulation)\//.test(file) || SUITES.quick!.includes(file)
-  callRunner(files.map(file => relative('.', file)).every(needsLittle) ? RUNNERS.quick : RUNNERS.slow, files)
+  callRunner(RUNNERS[runnerOfFiles(files.map(file => relative('.', file)))], files)
 }
 
 async function runTable(): Promise<void> {

@@ -1,5 +1,5 @@
 /** The test files of each suite. */
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 
 const isSlow = (file: string) => file.endsWith('.slow.test.ts')
 const allFiles = (...patterns: string[]) => globSync(patterns).sort()
@@ -40,4 +40,17 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),
   /** test/cluster/run.ts names the files, because each needs a certain cluster. */
   cluster: [],
+}
+
+/** The runner that installs no more than these files need. */
+export function runnerOfFiles(chosen: readonly string[]): 'unit' | 'quick' | 'slow' {
+  const existing = allFiles(...chosen)
+  const needsAtMostLab = (file: string) => /^(src|test\/simulation)\//.test(file) || quick.includes(file)
+  if (!existing.every(needsAtMostLab)) return 'slow'
+  return existing.some(needsPrograms) ? 'quick' : 'unit'
+}
+
+/** A test that needs a program or a network namespace says so in its reason to be skipped. */
+function needsPrograms(file: string): boolean {
+  return e2e.includes(file) || /whyNo(?!Linux)/.test(readFileSync(file, 'utf8'))
 }

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, test } from 'node:test'
 import { PARTS, type Part, partsOf } from '../../../tools/test/parts.ts'
 import { Results } from '../../../tools/test/results.ts'
 import { type Options, runParts } from '../../../tools/test/run-parts.ts'
-import { SUITES } from '../../../tools/test/suites.ts'
+import { runnerOfFiles, SUITES } from '../../../tools/test/suites.ts'
 import { summaryOf } from '../../../tools/test/summary.ts'
 import { CLUSTERS } from '../../cluster/clusters.ts'
 import { COMPARED_CLUSTERS } from '../../upstream/clusters.ts'
@@ -67,6 +67,12 @@ test('arguments choose a part, a group or a tier, and none means the quick part'
   assert.deepEqual(chosen('--tier=ci').slice(0, 3), ['static', 'quick', 'long'])
   const { status, stderr } = npmTest('clus')
   assert.deepEqual([status, stderr], [2, "metallb: there is no part 'clus': npm test -- --list shows them\n"])
+})
+
+test('a single file gets only the programs that it needs', () => {
+  assert.equal(runnerOfFiles(['src/core/ip/range.test.ts']), 'unit')
+  assert.equal(runnerOfFiles(['src/core/ip/range.test.ts', 'test/contract/adapters/netlink.test.ts']), 'quick')
+  assert.equal(runnerOfFiles(['test/interop/bfd.test.ts']), 'slow')
 })
 
 test('missing data fails no part, and the summary says how to supply it', async () => {
