@@ -5,12 +5,28 @@ name: Release
 on:
   push:
     tags: ['v*']
+  workflow_dispatch: # choose the tag as the ref
 
 permissions:
   contents: read
 
 jobs:
+  tag:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Compare the tag with package.json
+        run: |
+          tag="v$(jq --raw-output .version package.json)"
+          if [ "$GITHUB_REF" != "refs/tags/$tag" ]; then
+            echo "::error::Start this workflow from the tag $tag, not from $GITHUB_REF."
+            exit 1
+          fi
+
   test:
+    needs: tag
     uses: ./.github/workflows/ci.yaml
     with:
       tier: release
@@ -30,8 +46,6 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - name: Compare the tag with package.json
-        run: test "$GITHUB_REF_NAME" = "v$(node --print 'require("./package.json").version')"
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

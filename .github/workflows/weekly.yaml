@@ -1,4 +1,4 @@
-# Runs the release's tests, so that none fails for the first time at a release, and fresh seeds of the random tests.
+# Runs every part of the tests, also those for which a release does not wait, and fresh seeds of the random tests.
 # Also runs the mutation tests, which fail where the tests notice too few faults.
 name: Weekly
 

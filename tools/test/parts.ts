@@ -23,6 +23,7 @@ const TABLE: readonly Row[] = [
   ['cluster/main', 'ci', 4.6, 'cluster --cluster main'],
   ['cluster/deploy-twice', 'ci', 1.5, 'cluster --cluster deploy-twice'],
 
+  ['newest-node', 'release', 0.1, 'newest-node'],
   ['extended', 'release', 10.3, 'extended'],
   ['debian/12', 'release', 14.3, 'debian bookworm'],
   ['debian/13', 'release', 10.9, 'debian trixie'],

@@ -1,0 +1,28 @@
+/** The check that a release has the newest Node.js. A script stands in for npm. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { test } from 'node:test'
+
+const CASES = [
+  { npm: `echo '"24.9.0"'`, status: 0, output: /24\.9\.0 is the newest/ },
+  { npm: `echo '["24.10.0", "24.9.0"]'`, status: 1, output: /have Node\.js 24\.9\.0, but 24\.10\.0 exists/ },
+  { npm: 'exit 1', status: 1, output: /not known/ },
+]
+
+for (const { npm, status, output } of CASES)
+  test(`the check of Node.js exits with ${status} if npm does: ${npm}`, t => {
+    const cwd = mkdtempSync(join(tmpdir(), 'newest-node-'))
+    t.after(() => rmSync(cwd, { recursive: true }))
+    writeFileSync(join(cwd, 'package.json'), JSON.stringify({ devDependencies: { node: '24.9.0' } }))
+    writeFileSync(join(cwd, 'npm'), `#!/bin/sh\n${npm}\n`, { mode: 0o755 })
+    const result = spawnSync(process.execPath, [resolve('tools/release/newest-node.ts')], {
+      cwd,
+      env: { PATH: cwd },
+      encoding: 'utf8',
+    })
+    assert.equal(result.status, status)
+    assert.match(result.stdout + result.stderr, output)
+  })

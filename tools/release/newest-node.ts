@@ -1,0 +1,20 @@
+// Fails while npm has a newer Node.js of the major version in package.json, whose security fixes the images would lack.
+// CI does not run it, because its result changes without a commit.
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+
+const pinned: string = JSON.parse(readFileSync('package.json', 'utf8')).devDependencies.node
+const { status, stdout } = spawnSync('npm', ['view', `node@^${pinned}`, 'version', '--json'], { encoding: 'utf8' })
+if (status !== 0) fail('npm could not list the versions of Node.js, so it is not known whether ours is the newest')
+
+// npm prints a single version as a string, and several as a list in no particular order.
+const versions: string[] = [JSON.parse(stdout)].flat()
+const newest = versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1)
+if (newest !== pinned)
+  fail(`the images have Node.js ${pinned}, but ${newest} exists: docs/guide/release.md says how to update`)
+console.log(`Node.js ${pinned} is the newest of its major version.`)
+
+function fail(message: string): never {
+  console.error(`metallb: ${message}`)
+  process.exit(1)
+}
