@@ -1,5 +1,5 @@
-// Runs a program: the bundle in an installed package, on any Node from 20 on. In a checkout the sources, which
-// Node 24 runs as they are (type stripping); an older Node starts the pinned one for it.
+// Runs a program: the bundle in an installed package, on any Node that `engines` allows. In a checkout the sources,
+// which Node 24 runs as they are (type stripping); an older Node starts the pinned one for it.
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'

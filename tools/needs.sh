@@ -25,6 +25,7 @@ install_for_faults() {
 
 install_for_long() {
   install_for_cluster
+  install_oldest_node
   install_release_tools
   install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd

@@ -66,6 +66,18 @@ install_kubectl() {
   hash -r
 }
 
+# The first version that `engines` in package.json names.
+install_oldest_node() {
+  local version root
+  version=$(node -p 'require("./package.json").engines.node.match(/[0-9.]+/)[0]')
+  root="$CACHE/node-$version"
+  [ ! -d "$root" ] || return 0
+  echo "metallb: installing Node.js $version into $root (npm install)"
+  npm install --no-audit --no-fund --loglevel=error --prefix "$root.new" \
+    "node@npm:node-linux-$(node -p process.arch)@$version" >/dev/null || stop "npm install failed: see its message above"
+  mv "$root.new" "$root"
+}
+
 # Programs from conda-forge: install_conda FOLDER PROGRAM PACKAGE ... does nothing if the folder has the program.
 install_conda() {
   local root="$CACHE/$1" program=$2

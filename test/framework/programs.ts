@@ -1,4 +1,5 @@
 /** Where tools/setup.sh puts the programs that only tests need. */
+import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 
@@ -39,6 +40,10 @@ export const RADVD = join(CACHE, 'radvd/usr/sbin/radvd')
 export const KEA = join(CACHE, 'kea/usr/sbin/kea-dhcp4')
 /** The files of Debian's firewalld and ufw. */
 export const FIREWALLS = join(CACHE, 'firewalls')
+
+const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+/** The oldest Node.js that the npm package allows. */
+export const OLDEST_NODE = join(CACHE, `node-${engines.node.match(/[\d.]+/)[0]}/node_modules/node/bin/node`)
 
 export const PATH = [
   KUBERNETES,

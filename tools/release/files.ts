@@ -41,7 +41,7 @@ export async function writeKrewPlugin(folder: string, version: string, url: stri
       version: `v${version}`,
       shortDescription: 'Examine and test MetalLB',
       description: 'Says why a Service has no address or is unreachable, and what a change would do.',
-      caveats: 'Needs Node.js 20 or newer.',
+      caveats: 'Needs Node.js 20 from 20.19 on, or 22.12 or newer.',
       platforms: [platform],
     },
   }

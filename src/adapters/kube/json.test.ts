@@ -37,3 +37,14 @@ test('any integer is the same after reading and writing', () => {
     }),
   )
 })
+
+test('any other JSON beside a long number is read and written as usual', () => {
+  fc.assert(
+    fc.property(fc.json(), fc.string({ unit: fc.constantFrom('"', '\\', ',12345678901234567890') }), (json, string) => {
+      const text = `[${json},${JSON.stringify(string)},9007199254740993]`
+      assert.equal(formatJson(parseJson(text)), text)
+    }),
+  )
+  for (const text of ['{ 9007199254740993: 1}', '[09007199254740993]'])
+    assert.throws(() => parseJson(text), SyntaxError)
+})

@@ -8,11 +8,14 @@ import { delimiter, dirname, join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, type Output, run, tearDown } from '../../../src/lab/index.ts'
 import { whyNoLab } from '../../framework/lab/harness.ts'
+import { OLDEST_NODE } from '../../framework/programs.ts'
+import { ALL_COMMANDS, checkCommands } from './commands.ts'
 
 const LAB = 'package'
 /** The oldest one is first: it lacks most. */
 const NODES: Readonly<Record<string, string>> = {
-  ...Object.fromEntries([20, 22].map(major => [major, resolve(`build/nodes/node_modules/node-${major}/bin`)])),
+  20: dirname(OLDEST_NODE),
+  22: resolve('build/nodes/node_modules/node-22/bin'),
   24: dirname(process.execPath),
 }
 
@@ -49,8 +52,8 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   before(async () => {
     mkdirSync(elsewhere)
     writeFileSync(join(elsewhere, 'first.yaml'), FILES)
-    const older = [20, 22].map(major => `node-${major}@npm:node-linux-${process.arch}@${major}`)
-    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', ...older])
+    const node22 = `node-22@npm:node-linux-${process.arch}@22.12.0`
+    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', node22])
     await must(['npm', 'pack', '--silent', `--pack-destination=${dir}`])
     await must(['npm', 'install', '--silent', `--prefix=${dir}`, ...globSync(join(dir, '*.tgz'))])
   })
@@ -79,11 +82,8 @@ describe('the npm package', { skip: whyNoLab() }, () => {
       assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
       assert.match((await use(node, ['kubectl_complete-metallb', 'val'])).stdout, /^validate\t/)
 
-      const lab = (verb: string, ...args: string[]) => use(node, ['metallbctl', 'lab', verb, '--name', LAB, ...args])
-      const up = await lab('up', '--nodes', '1')
-      assert.equal(up.code, 0, up.stderr)
-      assert.match((await lab('status')).stdout, /node1 .* speaker pid \d+ +ok$/m)
-      assert.equal((await lab('down')).code, 0)
+      const metallbctl = (args: readonly string[]) => use(node, ['metallbctl', ...args])
+      await checkCommands({ dir, metallbctl }, LAB, ALL_COMMANDS)
     })
 
   test('the oldest Node installs the last commit globally from git', async () => {

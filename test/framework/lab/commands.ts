@@ -1,6 +1,8 @@
 /** Commands for a lab or cluster. Unlike `Host.exec`, they reject if they fail, unless they say otherwise. */
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Host, inside, type Lab, must, type Output, programFile, run } from '../../../src/lab/index.ts'
+import { OLDEST_NODE } from '../programs.ts'
 
 /** The bundle of the command line tool, which users run. */
 export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
@@ -20,7 +22,7 @@ export async function sysctl({ netns }: Machine, ...settings: string[]): Promise
 }
 
 /** Runs kubectl in a lab, and returns its output. */
-export function kubectl({ kubeconfig }: Lab, ...args: string[]): Promise<string> {
+export function kubectl({ kubeconfig }: Pick<Lab, 'kubeconfig'>, ...args: string[]): Promise<string> {
   return must(['kubectl', ...args], { env: { KUBECONFIG: kubeconfig } })
 }
 
@@ -28,16 +30,22 @@ export function kubectl({ kubeconfig }: Lab, ...args: string[]): Promise<string>
 type Result = Output & { readonly text: string }
 const withText = (output: Output): Result => ({ ...output, text: output.stdout + output.stderr })
 
+/** The bundle runs on the oldest Node.js that users may have, if that is installed. The sources need the pinned one. */
+function metallbctlCommand(): string[] {
+  const file = programFile('metallbctl')
+  return [file.endsWith('.js') && existsSync(OLDEST_NODE) ? OLDEST_NODE : process.execPath, file]
+}
+
 /** Runs on this machine, which reaches the API server of the lab but no node. It may fail. */
 export async function metallbctl({ kubeconfig }: Pick<Lab, 'kubeconfig'>, args: string[], input = ''): Promise<Result> {
-  const argv = [process.execPath, programFile('metallbctl'), ...args, '--kubeconfig', kubeconfig]
+  const argv = [...metallbctlCommand(), ...args, '--kubeconfig', kubeconfig]
   return withText(await run(argv, { input }))
 }
 
 /** Runs on node1, which reaches the speakers directly. It may fail. */
 export async function metallbctlOnNode(lab: Lab, args: string[]): Promise<Result> {
   const access = ['--kubeconfig', join(lab.dir, 'users', 'admin.kubeconfig'), '--insecure-skip-speaker-tls-verify']
-  return withText(await lab.node(1).exec([process.execPath, programFile('metallbctl'), ...args, ...access]))
+  return withText(await lab.node(1).exec([...metallbctlCommand(), ...args, ...access]))
 }
 
 /** The metrics of the speaker or controller on this machine of a lab. Empty if it does not answer. */
