@@ -397,7 +397,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     name: 'host-addresses',
     on: 'ConfigurationState',
     value: 'JSON',
-    help: "The gateways and LAN addresses of a speaker's node, which are not assigned automatically.",
+    help: "The gateways, LAN addresses and subnets of a speaker's node. They tell the controller what to skip.",
     guide: 'other-hosts.md#gateways-and-addresses-of-nodes',
   },
   {

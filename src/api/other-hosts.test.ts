@@ -15,7 +15,7 @@ function state(text: string) {
 
 test('a damaged report is empty', () => {
   for (const text of ['', '{', 'null', '7', '[null, 1, {"ip": 1}]', '{"gateways": "192.0.2.1", "addresses": [{}]}']) {
-    assert.deepEqual(hostAddressesOf(state(text)), { gateways: [], addresses: [] })
+    assert.deepEqual(hostAddressesOf(state(text)), { gateways: [], addresses: [], subnets: [] })
     assert.deepEqual(addressConflictsOf(state(text)), [])
   }
 })

@@ -1,6 +1,15 @@
 /** What a speaker reports in its ConfigurationState about addresses that belong to hosts. */
 
-import { type Address, formatAddress, type Mac, parseAddress, parseMac } from '../core/ip/index.ts'
+import {
+  type Address,
+  formatAddress,
+  formatPrefix,
+  type Mac,
+  type Prefix,
+  parseAddress,
+  parseMac,
+  parsePrefix,
+} from '../core/ip/index.ts'
 import type { KubeObject } from '../core/kubernetes/object.ts'
 import { fieldsOf, jsonIn, textOf } from './json-annotation.ts'
 
@@ -15,6 +24,8 @@ export interface HostAddresses {
   readonly gateways: readonly Address[]
   /** On the node's LAN interfaces. */
   readonly addresses: readonly Address[]
+  /** The subnets of these addresses. Speakers of 0.4.0 and earlier report none. */
+  readonly subnets: readonly Prefix[]
 }
 
 /** Another host answers for an address that the node announces. */
@@ -25,16 +36,24 @@ export interface AddressConflict {
 }
 
 /** Sorted, so that the same addresses cause no write. */
-export function formatHostAddresses({ gateways, addresses }: HostAddresses): string {
-  const textsOf = (list: readonly Address[]) => [...new Set(list.map(formatAddress))].sort().slice(0, MAX_ENTRIES)
-  return JSON.stringify({ gateways: textsOf(gateways), addresses: textsOf(addresses) })
+export function formatHostAddresses({ gateways, addresses, subnets }: HostAddresses): string {
+  const listOf = (texts: readonly string[]) => [...new Set(texts)].sort().slice(0, MAX_ENTRIES)
+  return JSON.stringify({
+    gateways: listOf(gateways.map(formatAddress)),
+    addresses: listOf(addresses.map(formatAddress)),
+    subnets: listOf(subnets.map(formatPrefix)),
+  })
 }
 
 /** Entries that cannot be read are left out. */
 export function hostAddressesOf(state: KubeObject): HostAddresses {
-  const { gateways, addresses } = fieldsOf(jsonIn(state, HOST_ADDRESSES_ANNOTATION))
+  const { gateways, addresses, subnets } = fieldsOf(jsonIn(state, HOST_ADDRESSES_ANNOTATION))
   const parse = (list: unknown) => entriesOf(list).flatMap(text => parseAddress(textOf(text)) ?? [])
-  return { gateways: parse(gateways), addresses: parse(addresses) }
+  return {
+    gateways: parse(gateways),
+    addresses: parse(addresses),
+    subnets: entriesOf(subnets).flatMap(text => parsePrefix(textOf(text)) ?? []),
+  }
 }
 
 export function formatAddressConflicts(conflicts: readonly AddressConflict[]): string | undefined {

@@ -1,5 +1,7 @@
 /** The answers at /debug/v1/probe. */
+
 import * as z from 'zod/mini'
+import type { ReservedAs } from '../core/ip/index.ts'
 import type { Rejection } from '../ports/index.ts'
 import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
 import { addressPing, series } from './trace.ts'
@@ -13,7 +15,7 @@ const neighborAnswer = fields({
   /** The subnet of the interface, if the address is outside it. */
   subnet: z.optional(text),
   /** If it is the last or the first address of that subnet, to which hosts open no connections. */
-  reserved: z.optional(word<'broadcast' | 'network'>()),
+  reserved: z.optional(word<ReservedAs>()),
   /** Every other host that answered, with its node if the MAC is that of a speaker. */
   answers: z.array(fields({ mac: text, node: z.optional(text) })),
 })

@@ -3,7 +3,7 @@
  * cluster IP, or another Service that has it in `spec.externalIPs` or from another load balancer.
  */
 import type { Pool, Problem } from '../config/index.ts'
-import { type Address, type Family, formatAddress, type Range } from '../ip/index.ts'
+import { type Address, type Family, formatAddress, type Range, type ReservedAs } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
@@ -18,6 +18,8 @@ export interface UsedRange {
   readonly by: string
   /** A single address in a Node's status, or on an interface of a node. */
   readonly isOfNode?: true
+  /** For a single address that a subnet of the nodes reserves. */
+  readonly reservedAs?: ReservedAs
   /** For an entry of `spec.externalIPs`: kube-proxy takes only the ports of its Service. */
   readonly external?: Pick<Service, 'key' | 'ports'>
   /** The key of a Service that has the address from another load balancer. */
@@ -30,11 +32,14 @@ export interface UsedPart extends UsedRange {
   readonly entry: number
 }
 
-/** A warning for each pool entry with such addresses. Those of Services are no matter of the pool. */
+/**
+ * A warning for each pool entry with such addresses. Those of Services are no matter of the pool, and a CIDR that
+ * begins or ends with its subnet is no mistake.
+ */
 export function clusterUseProblems(pools: readonly Pool[], used: readonly UsedRange[]): Problem[] {
   const parts = clusterUseOf(
     pools,
-    used.filter(({ external, otherClass }) => external === undefined && otherClass === undefined),
+    used.filter(({ external, otherClass, reservedAs }) => !external && !otherClass && !reservedAs),
   )
   return pools.flatMap(pool =>
     pool.entries.flatMap((_, index): Problem[] => {
@@ -120,13 +125,19 @@ function formatRange({ family, first, last }: Range): string {
   return first === last ? start : `${start}-${formatAddress({ family, value: last })}`
 }
 
+export function reservedStatement(ip: string, by: UsedRange['by']): string {
+  return `${ip} is ${by}, and clients may not reach it`
+}
+
 /** The warning for a Service that has the address anyway, given those who use it. */
 export function clusterUseWarning(address: Address, service: Service, users: readonly UsedRange[]): Reason | undefined {
-  for (const { by, external, otherClass } of users) {
+  for (const { by, external, otherClass, reservedAs } of users) {
     if (otherClass === service.key) continue
     const text = formatAddress(address)
     if (external === undefined) {
-      const statement = `${text} is also used by the cluster itself (${by}), and two hosts may answer for it`
+      const statement = reservedAs
+        ? reservedStatement(text, by)
+        : `${text} is also used by the cluster itself (${by}), and two hosts may answer for it`
       return {
         code: 'usedByCluster',
         ...worded({ statement, fix: 'name another address, or take this one out of the pool' }),

@@ -1,7 +1,13 @@
 export { allocationOrder } from './allocation-order.ts'
 export { Allocator } from './allocator.ts'
 export { isBuggy, rangeCapacity } from './capacity.ts'
-export { clusterUseOf, clusterUseProblems, hasOnlyNodeAddresses, type UsedRange } from './cluster-use.ts'
+export {
+  clusterUseOf,
+  clusterUseProblems,
+  hasOnlyNodeAddresses,
+  reservedStatement,
+  type UsedRange,
+} from './cluster-use.ts'
 export { type AllocationExplained, explainAllocation } from './explain.ts'
 export { shows } from './ingress.ts'
 export type { KnownLease } from './known-leases.ts'

@@ -135,6 +135,16 @@ const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
   ['a conflict that a former owner has left behind', [conflict('n2', '192.0.2.1')], []],
   ['a conflict about a released address', [conflict('n1', '192.0.2.9')], []],
   ["a Service with the gateway's address", [gateway('192.0.2.1')], ['fail addressUsedByCluster default/web']],
+  [
+    'a subnet whose first address is in the pool',
+    [reportOf('n2', 'host-addresses', { subnets: ['192.0.2.0/24'] })],
+    [],
+  ],
+  [
+    'a Service with the broadcast address',
+    [reportOf('n2', 'host-addresses', { subnets: ['192.0.2.0/30'] }), service('web', '192.0.2.3')],
+    ['fail reservedAddress default/web'],
+  ],
   ['a gateway in the pool that no Service has', [gateway('192.0.2.9')], []],
   ["a Service with its owner's floating address", [onInterface('n1')], ['warn addressUsedByCluster default/web']],
   ["a Service with its owner's own address", [onInterface('n1'), nodeWithIt('n1')], []],

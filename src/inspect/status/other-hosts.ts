@@ -1,6 +1,8 @@
 /** Addresses of Services that belong to hosts too, as speakers report in their ConfigurationStates. */
 import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } from '../../api/index.ts'
+import { hostRanges } from '../../control/shared/cluster-use/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
+import { reservedStatement, type UsedRange } from '../../core/allocator/index.ts'
 import { groupBy } from '../../core/collections/sets.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/kubernetes/labels.ts'
@@ -16,6 +18,7 @@ export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]):
   const listed = listedAddresses(cluster)
   const [hosts, conflicts] = [hostsIn(cluster, listed), conflictsIn(cluster)]
   const [kernels, interim] = [answeringKernels(cluster), withInterimOwner(cluster)]
+  const reserved = reservedAddresses(cluster, listed)
   return services.flatMap(({ id, addresses, layer2 }) =>
     addresses.flatMap((ip): Found[] => {
       // A dead node cannot withdraw its report, so only that of an owner counts.
@@ -23,7 +26,9 @@ export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]):
       // The owner of a dual-stack Service announces only the address that is not another node's.
       const isWithheld = addresses.length > 1 && listed.has(ip)
       const second = interim.has(id) || isWithheld ? undefined : secondNode(ip, layer2, kernels.get(ip))
-      const claims = [hosts.get(ip), ...reported, second].filter(claim => claim !== undefined)
+      const claims = [hosts.get(ip), reservedClaim(ip, reserved.get(ip), layer2), ...reported, second].filter(
+        claim => claim !== undefined,
+      )
       const claim = claims.find(({ status }) => status === 'fail') ?? claims[0]
       if (claim === undefined) return []
       const fix = `give the Service another address, and take ${ip} out of its pool`
@@ -52,6 +57,23 @@ function hostsIn({ configurationStates = [] }: Cluster, listed: ReadonlySet<stri
   }
   for (const ip of listed) hosts.delete(ip)
   return hosts
+}
+
+/** By address: what the nodes' subnets reserve, unless a Node has it. */
+function reservedAddresses({ configurationStates }: Cluster, listed: ReadonlySet<string>): Map<string, UsedRange> {
+  const reserved = new Map<string, UsedRange>()
+  for (const used of hostRanges(configurationStates)) {
+    const ip = formatAddress({ family: used.range.family, value: used.range.first })
+    if (used.reservedAs !== undefined && !listed.has(ip)) reserved.set(ip, used)
+  }
+  return reserved
+}
+
+/** Many clients do reach the first address of a subnet, and a router elsewhere follows a BGP route to the last. */
+function reservedClaim(ip: string, used: UsedRange | undefined, layer2Owners: readonly string[]): Claim | undefined {
+  if (used === undefined) return undefined
+  const status = used.reservedAs === 'broadcast' && layer2Owners.length > 0 ? 'fail' : 'warn'
+  return { status, code: 'reservedAddress', summary: reservedStatement(ip, used.by) }
 }
 
 /** Fails if the owner is not among the nodes whose kernel answers for the address. */

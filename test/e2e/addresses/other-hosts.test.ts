@@ -5,7 +5,7 @@ import { addressConflictsOf, configurationStates, events, hostAddressesOf, pods 
 import { type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
 import { peakRate } from '../../../src/testing/system/peak-rate.ts'
 import { metallbctl, sh } from '../../framework/lab/commands.ts'
-import { addressOf, whyNoLab } from '../../framework/lab/harness.ts'
+import { addressesOf, addressOf, whyNoLab } from '../../framework/lab/harness.ts'
 import { type Capture, capture } from '../../framework/traffic/capture.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
 
@@ -113,6 +113,20 @@ describe('addresses of other hosts', { skip: whyNoLab() ?? false }, () => {
       return peakRate(sent.map(line => ({ atMs: Number.parseFloat(line) * 1000 })))
     })
     assert.equal(Math.max(...rates), FRAMES_PER_SECOND)
+  })
+
+  test("only a request gets an address that the nodes' subnet reserves, and the Service is told", async () => {
+    const edges = [`${four(0)}/32`, `${four(255)}-192.168.11.0`, 'fd00:192:168:10::/128', '2001:db8::/128']
+    await lab.apply(layer2Yaml('edges', edges, 'autoAssign: false'))
+    const fromEdges = 'annotations: { metallb.io/address-pool: edges }'
+    await lab.apply(serviceYaml('outside', 'none', 'ipFamilyPolicy: RequireDualStack', fromEdges))
+    assert.deepEqual(await addressesOf(lab, 'outside', 2), ['192.168.11.0', '2001:db8::'])
+
+    await create('anycast', "ipFamilies: [IPv6], loadBalancerIP: 'fd00:192:168:10::'")
+    const told = /fd00:192:168:10:: is the routers' anycast address/
+    await waitFor(async () => told.test(await warningsOf('anycast')), 'a warning')
+    assert.match((await metallbctl(lab, ['status', '-o', 'wide'])).text, told)
+    await lab.kubectl(['delete', 'service', 'outside', 'anycast'])
   })
 
   test('neither a failover nor the restart of a speaker sends a probe', async () => {

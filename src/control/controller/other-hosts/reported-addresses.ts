@@ -67,7 +67,9 @@ export class ReportedAddresses implements Task {
   /** Addresses in a Node's status are left out, because small clusters request them on purpose. */
   updateMetrics(): void {
     const { services, clusterUse, lbClass } = this.#options
-    const hosts = clusterUse.ranges.filter(used => this.#addresses.get(rangeKey(used))?.used === used)
+    const hosts = clusterUse.ranges.filter(
+      used => !used.reservedAs && this.#addresses.get(rangeKey(used))?.used === used,
+    )
     const ips = new Set(hosts.map(({ range }) => formatAddress({ family: range.family, value: range.first })))
     for (const labels of this.#series) this.#assigned.remove(labels)
     this.#series = []

@@ -1,6 +1,7 @@
 /** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs, Services and the speakers' reports. */
 import {
   type ConfigurationStateResource,
+  type HostAddresses,
   hostAddressesOf,
   type NodeResource,
   parseNode,
@@ -8,7 +9,17 @@ import {
   type ServiceResource,
 } from '../../../api/index.ts'
 import { externalIPsOf, type UsedRange } from '../../../core/allocator/index.ts'
-import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
+import {
+  type Address,
+  formatPrefix,
+  parseAddress,
+  parsePrefix,
+  prefixRange,
+  RESERVED_NAMES,
+  rangeContains,
+  reservedIn,
+  sameAddress,
+} from '../../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
 import { handlesClass } from '../../../core/kubernetes/service.ts'
 import { isSpeakerState, nodeOfState } from '../config/index.ts'
@@ -62,17 +73,31 @@ export function usedRanges(objects: ClusterObjects): UsedRange[] {
 }
 
 /**
- * The gateways and addresses of interfaces that speakers report. A gateway names no node, so that the report of a
- * further node changes nothing.
+ * The gateways, addresses of interfaces and reserved addresses of subnets that speakers report. Gateways and subnets
+ * name no node, so that the report of a further node changes nothing.
  */
 export function hostRanges(states: readonly ConfigurationStateResource[] = []): UsedRange[] {
   return states.filter(isSpeakerState).flatMap(state => {
-    const { gateways, addresses } = hostAddressesOf(state)
+    const report = hostAddressesOf(state)
     return [
-      ...gateways.map(address => single(address, 'the gateway of a node')),
-      ...addresses.map(address => nodeRange(address, `an interface of node ${nodeOfState(state)}`)),
+      ...report.gateways.map(address => single(address, 'the gateway of a node')),
+      ...report.addresses.map(address => nodeRange(address, `an interface of node ${nodeOfState(state)}`)),
+      ...reservedRanges(report),
     ]
   })
+}
+
+/** Some providers give the first address of an IPv6 subnet to the server or to its gateway. */
+function reservedRanges({ gateways, addresses, subnets }: HostAddresses): UsedRange[] {
+  const hosts = [...gateways, ...addresses]
+  return subnets.flatMap(subnet =>
+    reservedIn(subnet)
+      .filter(({ address }) => !hosts.some(host => sameAddress(host, address)))
+      .map(({ address, as }) => ({
+        ...single(address, `${RESERVED_NAMES[as]} of the nodes' subnet ${formatPrefix(subnet)}`),
+        reservedAs: as,
+      })),
+  )
 }
 
 export function rangeKey({ range: { family, first, last } }: UsedRange): string {

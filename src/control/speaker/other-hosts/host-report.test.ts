@@ -14,13 +14,14 @@ const excludes = (name: string) => name === 'docker0'
 test('the report is there at the start, and changes only with gateways and LAN addresses', () => {
   const clock = new FakeClock()
   const interfaces = new FakeInterfaces()
+  const subnets = ['192.0.2.0/24']
   const reports: unknown[] = []
   const publish = (text: string) => reports.push(JSON.parse(text))
   let gateways: string[] | undefined = ['192.0.2.1', 'fe80::1']
   const readGateways = () => gateways?.map(ip => parseAddress(ip)!) ?? assert.fail('the kernel does not answer')
   interfaces.set(link('eth0', '192.0.2.11'))
   new HostReport({ interfaces, excludes, readGateways, publish, clock, log: silent }).start()
-  assert.deepEqual(reports.splice(0), [{ gateways: ['192.0.2.1'], addresses: ['192.0.2.11'] }])
+  assert.deepEqual(reports.splice(0), [{ gateways: ['192.0.2.1'], addresses: ['192.0.2.11'], subnets }])
   interfaces.set(
     anInterface('eth0', { addresses: [own('192.0.2.11'), { ...own('fd00::abc'), temporary: true }] }),
     { ...link('kube-ipvs0', '192.0.2.200'), noArp: true },
@@ -32,10 +33,10 @@ test('the report is there at the start, and changes only with gateways and LAN a
   clock.advance(GATEWAY_POLL_MS)
   interfaces.set(link('eth0', '192.0.2.5'))
   clock.advance(1000)
-  assert.deepEqual(reports.splice(0), [{ gateways: ['192.0.2.1'], addresses: ['192.0.2.5'] }])
+  assert.deepEqual(reports.splice(0), [{ gateways: ['192.0.2.1'], addresses: ['192.0.2.5'], subnets }])
   gateways = ['192.0.2.2']
   clock.advance(GATEWAY_POLL_MS)
-  assert.deepEqual(reports, [{ gateways: ['192.0.2.2'], addresses: ['192.0.2.5'] }])
+  assert.deepEqual(reports, [{ gateways: ['192.0.2.2'], addresses: ['192.0.2.5'], subnets }])
 })
 
 test('a probe is sent in the subnet, or else on the named interfaces or the only LAN', () => {

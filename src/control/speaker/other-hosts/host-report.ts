@@ -1,5 +1,5 @@
 import { formatHostAddresses } from '../../../api/index.ts'
-import { type Address, isLinkLocal } from '../../../core/ip/index.ts'
+import { type Address, isLinkLocal, prefixOf } from '../../../core/ip/index.ts'
 import type { Clock, Interfaces, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { type Excludes, lanAddresses } from './links.ts'
@@ -66,7 +66,11 @@ export class HostReport implements Task {
 
   #text(): string {
     const { interfaces, excludes } = this.#options
-    const addresses = interfaces.current().flatMap(link => lanAddresses(link, excludes))
-    return formatHostAddresses({ gateways: this.#gateways, addresses })
+    const own = interfaces.current().flatMap(link => lanAddresses(link, excludes))
+    return formatHostAddresses({
+      gateways: this.#gateways,
+      addresses: own.map(({ address }) => address),
+      subnets: own.map(({ address, length }) => prefixOf(address, length)),
+    })
   }
 }

@@ -9,9 +9,9 @@ export type Excludes = (name: string) => boolean
  * Without dummy devices such as kube-ipvs0, which have no ARP: kube-proxy puts the Services' own addresses there.
  * Link-local addresses come and go with Pods, and temporary ones with time.
  */
-export function lanAddresses(link: NetworkInterface, excludes: Excludes): Address[] {
+export function lanAddresses(link: NetworkInterface, excludes: Excludes): NetworkInterface['addresses'] {
   if (!link.broadcast || link.noArp || excludes(link.name)) return []
-  return link.addresses.flatMap(({ address, temporary }) => (temporary || isLinkLocal(address) ? [] : address))
+  return link.addresses.filter(({ address, temporary }) => !temporary && !isLinkLocal(address))
 }
 
 /**

@@ -39,7 +39,7 @@ export class PoolAddresses implements Task {
 
   #publish(): void {
     const { interfaces, excludes, publish } = this.#options
-    const addresses = interfaces.current().flatMap(link => lanAddresses(link, excludes))
+    const addresses = interfaces.current().flatMap(link => lanAddresses(link, excludes).map(({ address }) => address))
     const inPools = addresses.filter(address => this.#pools.some(pool => poolHas(pool, address)))
     publish([...new Set(inPools.map(formatAddress))].sort())
   }

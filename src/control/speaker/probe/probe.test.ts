@@ -113,7 +113,10 @@ const RESERVED: [address: string, own: string, length: number, reserved?: string
   ['192.0.2.10', '192.0.2.1', 24],
   ['192.0.2.3', '192.0.2.1', 30, 'broadcast'],
   ['192.0.2.0', '192.0.2.1', 31],
-  ['2001:db8::', '2001:db8::1', 30],
+  ['2001:db8::', '2001:db8::1', 64, 'anycast'],
+  ['2001:db8::3', '2001:db8::1', 126],
+  ['2001:db8::', '2001:db8::1', 127],
+  ['192.0.2.1', '192.0.2.1', 32],
 ]
 for (const [address, own, length, reserved] of RESERVED)
   test(`beside ${own}/${length}, ${address} is ${reserved ? `the ${reserved} address` : 'not reserved'}`, async () => {

@@ -10,9 +10,8 @@ import {
   formatPrefix,
   isInSubnet,
   isLinkLocal,
-  isOnLink,
   prefixOf,
-  prefixRange,
+  reservedIn,
   sameAddress,
 } from '../../../core/ip/index.ts'
 import { mayBeReplaced } from '../../../core/kubernetes/data-plane.ts'
@@ -186,14 +185,10 @@ function subnetOf(link: NetworkInterface | undefined, { family }: Address): stri
   return own && formatPrefix(prefixOf(own.address, own.length))
 }
 
-/** IPv6 has no broadcast address, and subnets of one or two addresses have none to spare (RFC 3021). */
 function reservedAs(address: Address, link: NetworkInterface | undefined): NeighborAnswer['reserved'] {
-  if (link === undefined || address.family === 'ipv6') return undefined
-  const ranges = link.addresses
-    .filter(own => own.length < 31 && isOnLink(address, { ...link, addresses: [own] }))
-    .map(({ address: own, length }) => prefixRange(prefixOf(own, length)))
-  if (ranges.some(({ last }) => last === address.value)) return 'broadcast'
-  return ranges.some(({ first }) => first === address.value) ? 'network' : undefined
+  return link?.addresses
+    .flatMap(own => reservedIn(prefixOf(own.address, own.length)))
+    .find(reserved => sameAddress(reserved.address, address))?.as
 }
 
 /**

@@ -114,6 +114,12 @@ testPhase('l2-answer', [
     AVOID,
   ],
   [
+    'routers answer for their anycast address',
+    () => about(everywhere({ reserved: 'anycast', answers: [{ mac: 'aa' }] })),
+    /^fail reserved: \S+ is the routers' anycast address of the nodes' subnet/,
+    /^next: take it out of [^,]*: the Service then gets another/,
+  ],
+  [
     'it is in no subnet',
     () => about(everywhere({ onLink: false })),
     /^unknown on-link: 192.0.2.10 is not in a subnet of the nodes/,

@@ -1,4 +1,5 @@
 /** Problems of ARP and NDP: other nodes have asked who has the address. */
+import { RESERVED_NAMES } from '../../../../core/ip/index.ts'
 import { advertisementOf, poolOf } from '../../causes/advertisements.ts'
 import { hasPrefixOfLink } from '../../causes/link-prefixes.ts'
 import { layer2Nodes, noAnnouncer, notProbed, probeOn, type ServiceSubject } from '../../facts.ts'
@@ -17,8 +18,8 @@ export const LAYER2 = defineProblems([
     isSymptom: true,
     stage: 'address',
     service: subject =>
-      resolutionsIn(subject).flatMap(({ ip, others }) => {
-        if (others.size === 0) return []
+      resolutionsIn(subject).flatMap(({ ip, others, reserved }) => {
+        if (others.size === 0 || reserved === 'anycast') return []
         const gateway = gatewayAmong(ip, [...others.keys()], subject)
         const hostWith = (mac: string) => (mac === gateway?.mac ? "the nodes' gateway" : 'a host outside the cluster')
         const names = [...others].map(([mac, node = hostWith(mac)]) => `${node} (${mac})`)
@@ -38,17 +39,17 @@ export const LAYER2 = defineProblems([
     breaks: { first: 'router', last: 'forwarded' },
     service: subject =>
       resolutionsIn(subject).flatMap(({ ip, others, reserved }) => {
-        if (reserved === undefined || others.size > 0) return []
-        const fix = `take it out of ${poolOf(subject)}, or set spec.avoidBuggyIPs there: the Service then gets another`
-        if (reserved === 'broadcast')
-          return fail(`${ip} is the broadcast address of the nodes' subnet`, {
-            impact: 'no client connects to it',
-            fix,
-          })
+        if (reserved === undefined) return []
+        const summary = `${ip} is ${RESERVED_NAMES[reserved]} of the nodes' subnet`
+        const avoid = reserved === 'anycast' ? '' : ', or set spec.avoidBuggyIPs there'
+        const fix = `take it out of ${poolOf(subject)}${avoid}: the Service then gets another`
+        if (others.size > 0)
+          return reserved === 'anycast'
+            ? fail(summary, { impact: 'hosts that forward take it for their own', fix })
+            : []
+        if (reserved === 'broadcast') return fail(summary, { impact: 'no client connects to it', fix })
         // Linux connects to the first address of a subnet since version 5.14, other systems may not.
-        return warn(`${ip} is the first address of the nodes' subnet, to which some clients open no connection`, {
-          fix,
-        })
+        return warn(`${summary}, to which some clients open no connection`, { fix })
       }),
   },
   {
@@ -89,7 +90,7 @@ export const LAYER2 = defineProblems([
         if (!verdict?.layer2.announces || verdict.layer2.interfaces === 'all') return []
         const { interfaces } = verdict.layer2
         const own = subject.probes?.answers.find(answer => answer.node === node)?.neighbors ?? []
-        const near = own.filter(({ onLink }) => onLink).map(one => one.interface)
+        const near = own.filter(({ onLink }) => onLink).map(answer => answer.interface)
         if (near.length === 0 || interfaces.length === 0 || near.some(name => interfaces.includes(name))) return []
         const summary = `${node} announces the address on ${interfaces.join(', ')}, but its subnet is on ${near[0]}`
         return warn(summary, {
@@ -148,10 +149,10 @@ function otherHost(ip: string, pool: string, gateway: string | undefined): Detai
 function answeringNode(node: string, ip: string, subject: ServiceSubject): Details {
   // kube-proxy has the same mode on a node without a speaker.
   const byIpvs = subject.probes!.answers.flatMap(({ kernelAnswers = [] }) =>
-    kernelAnswers.filter(one => one.interface === 'kube-ipvs0'),
+    kernelAnswers.filter(answer => answer.interface === 'kube-ipvs0'),
   )
   const { kernelAnswers = [] } = probeOn(node, subject) ?? { kernelAnswers: byIpvs }
-  const { interface: name, isProxy } = kernelAnswers.find(one => one.ip === ip) ?? {}
+  const { interface: name, isProxy } = kernelAnswers.find(answer => answer.ip === ip) ?? {}
   const setting = ip.includes(':') ? `ipv6.conf.${name}.proxy_ndp` : `ipv4.conf.${name}.proxy_arp`
   if (isProxy) return { cause: `net.${setting} is on there`, fix: `on ${node}, sysctl -w net.${setting}=0` }
   if (name === 'kube-ipvs0')
