@@ -40,3 +40,11 @@ test('the exit code tells the kind of error', () => {
   assert.equal(plan(['--live', '-f', '-']).status, 3)
   assert.equal(plan(['--live', '--kubeconfig', '/no/such/file']).status, 4)
 })
+
+test('Endpoints in the files or in the change are named as ignored', () => {
+  const endpoints =
+    '{apiVersion: v1, kind: Endpoints, metadata: {name: nas}, subsets: [{addresses: [{ip: 192.0.2.9}]}]}'
+  const example = ['-f', join(import.meta.dirname, '../../../examples/bgp/metallb.yaml')]
+  for (const flag of ['-f', '--with'])
+    assert.match(plan([...example, flag, '-'], endpoints).stderr, /Endpoints nas are ignored.*EndpointSlice/)
+})

@@ -8,6 +8,7 @@ import { shortList } from '../../core/text/words.ts'
 import { Failed } from '../../inspect/failed.ts'
 import {
   byNode,
+  ignoredEndpoints,
   MAX_LISTED_NODES,
   type Plan,
   type PlannedChange,
@@ -57,13 +58,16 @@ async function plan(values: Values): Promise<number> {
   const change = readObjectFiles(values.with ?? [])
   const kube = values.live ? (await openCluster(values)).kube : undefined
   const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
+  const objects = readObjectFiles(values.file)
   const given = kube
     ? await listCluster(kube, { namespace }, [...ESSENTIAL, 'services', 'endpointSlices'])
-    : clusterOf(readObjectFiles(values.file), namespace)
+    : clusterOf(objects, namespace)
   const preview = previewChange(given, change, namespace, options, values.output === 'json' ? 'full' : 'short')
   if (preview.kind !== 'preview')
     throw invalid(preview.problems, preview.before ? 'the configuration' : 'with the change the configuration')
-  return printPlan(values, preview.plan, preview.changes, preview.assumptions)
+  return printPlan(values, preview.plan, preview.changes, [
+    ...new Set([...ignoredEndpoints(objects), ...preview.assumptions]),
+  ])
 }
 
 function invalid(problems: readonly Problem[], what: string): Failed {

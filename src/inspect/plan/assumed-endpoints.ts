@@ -21,6 +21,13 @@ export function withAssumedEndpoints(cluster: Cluster, before: Cluster): { clust
   return { cluster: { ...cluster, endpointSlices }, assumptions }
 }
 
+/** Speakers read only EndpointSlices, and a plan does not mirror Endpoints into them as Kubernetes does. */
+export function ignoredEndpoints(objects: readonly KubeObject[]): string[] {
+  const keys = objects.filter(({ kind }) => kind === 'Endpoints').map(({ metadata }) => objectKey(metadata))
+  if (keys.length === 0) return []
+  return [`the Endpoints ${shortList(keys)} are ignored: write them as an EndpointSlice to see their effect`]
+}
+
 /** With these, every node may announce the Services. */
 export function endpointsEverywhere(
   services: readonly ServiceResource[],

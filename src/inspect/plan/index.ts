@@ -1,4 +1,5 @@
 export { byNode, MAX_LISTED_NODES } from './announcements.ts'
+export { ignoredEndpoints } from './assumed-endpoints.ts'
 export { planAssumptions } from './assumptions.ts'
 export { withChange } from './change.ts'
 export { comparePlans, type PlannedChange } from './compare.ts'

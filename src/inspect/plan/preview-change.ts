@@ -5,7 +5,7 @@ import { Winners } from '../../core/election/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { type ExplainOptions, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
-import { withAssumedEndpoints } from './assumed-endpoints.ts'
+import { ignoredEndpoints, withAssumedEndpoints } from './assumed-endpoints.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
 import { comparePlans, type Detail, type PlannedChange } from './compare.ts'
@@ -59,7 +59,7 @@ export function* previewSteps(
   const { cluster, assumptions } = withAssumptions(changed, given)
   const plan = yield* planSteps(cluster, options, winners)
   if (plan.kind !== 'plan') return { ...plan, before: false }
-  const all = new Set([...assumedToday, ...assumptions, ...namespaceAssumptions(changed)])
+  const all = new Set([...assumedToday, ...assumptions, ...namespaceAssumptions(changed), ...ignoredEndpoints(change)])
   if (!snapshot.nodes?.length && !cluster.snapshot.nodes?.length && change.some(isOurs))
     all.add('no Node is known, so changes of announcements are not shown')
   return yield* previewOf(today.services, plan, [...all], detail)
