@@ -12,6 +12,7 @@ spec:
   myASN: 64512 # the nodes
   peerASN: 64513 # the router
   peerAddress: 192.168.10.1
+  holdTime: 9s # without BFD, the router keeps a dead node's routes this long
 ---
 apiVersion: metallb.io/v1beta1
 kind: BGPAdvertisement

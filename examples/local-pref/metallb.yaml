@@ -12,6 +12,7 @@ spec:
   myASN: 64512
   peerASN: 64512 # the same AS: iBGP
   peerAddress: 192.168.10.1
+  holdTime: 9s # without BFD, the router keeps a dead node's routes this long
 ---
 apiVersion: metallb.io/v1beta1
 kind: BGPAdvertisement

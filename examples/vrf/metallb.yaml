@@ -13,6 +13,7 @@ spec:
   peerASN: 64513
   peerAddress: 192.168.20.1
   vrf: red # the name of the VRF device on the nodes
+  holdTime: 9s # without BFD, the router keeps a dead node's routes this long
 ---
 apiVersion: metallb.io/v1beta1
 kind: BGPAdvertisement

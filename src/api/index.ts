@@ -15,7 +15,13 @@ export * from './ip-address-pool.ts'
 export * from './kubernetes/index.ts'
 export * from './l2-advertisement.ts'
 export * from './link-prefix.ts'
-export { lintConfig, lintFamilies, lintFrrConfigurations, lintPoolInterfaces } from './lint/index.ts'
+export {
+  lintConfig,
+  lintFamilies,
+  lintFrrConfigurations,
+  lintPoolInterfaces,
+  lintRouteAttributes,
+} from './lint/index.ts'
 export { isOldConfigMap } from './lint/old-config-map.ts'
 export * from './metallb.ts'
 export { migrate, TYPED_FIELDS } from './migration/index.ts'

@@ -186,6 +186,15 @@ const common = {
   failedProbes: z.optional(z.array(fields({ node: text, answersByTcp: flag }))),
 }
 
+/** What was negotiated with the router, as far as the BGP mode reports it. */
+const sessionTimers = fields({
+  peer: text,
+  holdMs: z.optional(count),
+  /** The router's detection time, while BFD is up. */
+  bfdMs: z.optional(count),
+})
+export type SessionTimers = TypeOf<typeof sessionTimers>
+
 /** The answer to `?service=NAMESPACE/NAME`. */
 export const serviceView = fields({
   ...common,
@@ -193,6 +202,8 @@ export const serviceView = fields({
   verdict: z.optional(speakerVerdict),
   /** Includes the peers that get the Service's prefixes. */
   sessions: z.array(sessionView),
+  /** Of all established sessions of the node. Absent in 0.4.0 and earlier. */
+  timers: z.optional(z.array(sessionTimers)),
 })
 export type ServiceView = TypeOf<typeof serviceView>
 

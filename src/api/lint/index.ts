@@ -11,6 +11,7 @@ import { lintReferences } from './references.ts'
 
 export { lintFamilies } from './families.ts'
 export { lintFrrConfigurations } from './frr-configurations.ts'
+export { lintRouteAttributes } from './route-attributes.ts'
 export { lintPoolInterfaces }
 
 /** A list that is absent from the snapshot is unknown, so references to it are not checked. Never throws. */

@@ -14,7 +14,7 @@ const LONG_LIVED = 'metallb.io/long-lived-graceful-restart'
 const PASSIVE = 'metallb.io/passive'
 const ROLE = 'metallb.io/bgp-role'
 const ADD_PATH = 'metallb.io/add-path'
-const AS_PATH_PREPEND = 'metallb.io/as-path-prepend'
+export const AS_PATH_PREPEND = 'metallb.io/as-path-prepend'
 const MED = 'metallb.io/med'
 const LINK_BANDWIDTH = 'metallb.io/link-bandwidth'
 

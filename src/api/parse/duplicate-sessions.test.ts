@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { snapshotOfYaml } from '../../testing/controller/acceptance.ts'
-import { parseConfig } from './index.ts'
+import { BGP_MODES, parseConfig } from './index.ts'
 
 const NODES = `{kind: Node, metadata: {name: n1, labels: {rack: a}}}
 ---
@@ -16,7 +16,7 @@ const rack = (name: string) => `, nodeSelectors: [{matchLabels: {rack: ${name}}}
 function warnings(yaml: string, node?: string): string[] {
   const parsed = parseConfig(snapshotOfYaml(NODES + yaml), { mode: 'native', ...(node && { node }) })
   assert.ok('config' in parsed)
-  return parsed.warnings.map(({ name, message }) => `${name}: ${message.split(': one')[0]}`)
+  return parsed.warnings.map(({ name, message }) => `${name}: ${message.split(': ')[0]}`)
 }
 
 const twin = (node: string) => [`b: BGPPeer a has the same address, port, VRF and source on node ${node}`]
@@ -37,4 +37,24 @@ test('the same address on other nodes, or with another port, VRF or source, is n
 test('peers with node overrides are checked by the speaker only', () => {
   const overrides = `metallb.io/node-overrides: '[{"nodeSelectors": [{}], "sourceAddress": "192.0.2.9"}]'`
   assert.deepEqual(warnings(peer('a') + peer('b', '', overrides)), [])
+})
+
+const createdIn = (year: number, yaml: string) =>
+  yaml.replace('annotations', `creationTimestamp: '${year}-01-01T00:00:00Z', annotations`)
+
+for (const mode of BGP_MODES)
+  test(`in ${mode} mode the duplicate is the younger peer, or the one that is not stored yet`, () => {
+    for (const copy of [createdIn(2026, peer('a')), peer('a')]) {
+      const parsed = parseConfig(snapshotOfYaml(NODES + copy + createdIn(2025, peer('b'))), { mode })
+      const problems = 'config' in parsed ? parsed.warnings : parsed.problems
+      assert.deepEqual(
+        problems.map(({ name, conflictsWith }) => [name, conflictsWith]),
+        [['a', 'b']],
+      )
+    }
+  })
+
+test('two spellings of an address are the same router', () => {
+  const at = (name: string, address: string) => peer(name).replace('192.0.2.1', `'${address}'`)
+  assert.deepEqual(warnings(at('a', '2001:db8::1') + at('b', '2001:DB8:0::1')), twin('n1'))
 })

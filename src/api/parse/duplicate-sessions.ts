@@ -1,9 +1,11 @@
-/** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/speaker/bgp). */
+/** Finds BGPPeers that would have the same session on a node. Only the oldest of them gets it. */
+import { type Duplicates, duplicatesAmong, oldestFirst, routerOf, sessionEndsOf } from '../../core/config/index.ts'
 import type { LabelSelector } from '../../core/kubernetes/labels.ts'
-import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES, PEER_FROM, routerIn } from '../bgp-peer.ts'
+import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
+import { concerns, readPeers, validPeers } from './peers.ts'
 import { selectedNames } from './selectors.ts'
-import type { Labelled, ShareNode } from './snapshot.ts'
+import type { ConfigSnapshot, Labelled, ShareNode } from './snapshot.ts'
 
 interface Selection {
   readonly name: string
@@ -19,26 +21,37 @@ export function warnDuplicateSessions(
   shareNode?: ShareNode,
 ): void {
   const seen = new Map<string, Selection[]>()
-  for (const resource of resources) {
-    const { metadata, spec } = resource
-    if (spec === undefined || metadata.annotations?.[NODE_OVERRIDES] !== undefined) continue
-    const { interface: device = '', peerPort = 179, vrf = '', sourceAddress = '' } = spec
-    const key = [routerIn(spec), metadata.annotations?.[PEER_FROM], peerPort, vrf, sourceAddress].join(' ')
-    const selectors = spec.nodeSelectors ?? []
-    const own = { name: metadata.name, selectors, nodes: selectedNames(selectors, nodes) }
+  for (const resource of oldestFirst(resources, ({ metadata }) => metadata.creationTimestamp)) {
+    const [peer] = validPeers([resource])
+    if (peer === undefined || resource.metadata.annotations?.[NODE_OVERRIDES] !== undefined) continue
+    const key = sessionEndsOf(peer)
+    const own = { name: peer.name, selectors: peer.nodeSelectors, nodes: selectedNames(peer.nodeSelectors, nodes) }
     const earlier = seen.get(key) ?? []
     const [duplicate, shared] = duplicateOf(own, earlier, shareNode)
     if (duplicate !== undefined)
       reportOn(bgpPeers.kind, resource, report).warning({
-        path: device ? 'spec.interface' : 'spec.peerAddress',
+        path: resource.spec?.interface ? 'spec.interface' : 'spec.peerAddress',
         message:
           `BGPPeer ${duplicate} has the same address, port, VRF and source on ${shared}: ` +
-          'one of them has no session there',
+          'only the older of them has a session there',
         hint: 'use different nodeSelectors or another sourceAddress',
         conflictsWith: duplicate,
       })
     seen.set(key, [...earlier, own])
   }
+}
+
+/** By the name of each node, with its overrides. `mode` is the BGP mode. */
+export function duplicatesByNode({ peers = [], nodes = [] }: ConfigSnapshot, mode = 'native'): Map<string, Duplicates> {
+  const resources = readPeers(peers, undefined, () => {})
+  const keyOf = mode === 'native' ? sessionEndsOf : routerOf
+  return new Map(
+    nodes.map(({ metadata: { name, labels = {} } }) => {
+      const node = { name, labels }
+      const own = resources.filter(({ spec }) => concerns(node, spec?.nodeSelectors))
+      return [name, duplicatesAmong(validPeers(own, node), keyOf)]
+    }),
+  )
 }
 
 function duplicateOf(

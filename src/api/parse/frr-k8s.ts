@@ -1,4 +1,5 @@
 /** Warns about settings that an FRRConfiguration has no field for. */
+import type { ConfiguredPeer } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type BGPPeerResource, routerIn } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
@@ -12,6 +13,7 @@ const NO_EFFECT = 'has no effect in frr-k8s mode'
 
 export function warnFrrK8s(
   peers: readonly BGPPeerResource[],
+  parsed: readonly ConfiguredPeer[],
   advertisements: readonly KubeObject[],
   extras: string,
   report: Report,
@@ -25,13 +27,7 @@ export function warnFrrK8s(
       'is not possible in frr-k8s mode: there will be no session',
       report,
     )
-    warnZone(peer, report)
-    const { localASN, dynamicASN, peerASN, myASN } = peer.spec ?? {}
-    if (localASN && (dynamicASN === 'internal' || peerASN === myASN))
-      reportOn('BGPPeer', peer, report).warning({
-        path: 'spec.localASN',
-        message: 'has no effect in frr-k8s mode for a peer of the same AS',
-      })
+    warnFrrLimits(peer, parsed, 'frr-k8s', report)
   }
   for (const advertisement of advertisements)
     warnAnnotations('BGPAdvertisement', advertisement, ADVERTISEMENT_ANNOTATIONS, NO_EFFECT, report)
@@ -43,13 +39,28 @@ export function warnFrrK8s(
     })
 }
 
-export function warnZone(peer: BGPPeerResource, report: Report): void {
-  if (!routerIn(peer.spec).includes('%')) return
-  reportOn('BGPPeer', peer, report).warning({
-    path: 'spec.peerAddress',
-    message: 'only native mode can name the link of an address: there will be no session',
-    hint: 'write only spec.interface, for an unnumbered session',
-  })
+/** The limits of FRR itself, which both modes share. `parsed` has the peer with its password. */
+export function warnFrrLimits(
+  peer: BGPPeerResource,
+  parsed: readonly ConfiguredPeer[],
+  mode: 'FRR' | 'frr-k8s',
+  report: Report,
+): void {
+  const on = reportOn('BGPPeer', peer, report)
+  const { password, localASN, dynamicASN, peerASN, myASN } = peer.spec ?? {}
+  if (/\s/.test(parsed.find(({ name }) => name === peer.metadata.name)?.password ?? ''))
+    on.warning({
+      path: password ? 'spec.password' : 'spec.passwordSecret',
+      message: `FRR does not accept a password with a space: in ${mode} mode there will be no session`,
+    })
+  if (routerIn(peer.spec).includes('%'))
+    on.warning({
+      path: 'spec.peerAddress',
+      message: 'only native mode can name the link of an address: there will be no session',
+      hint: 'write only spec.interface, for an unnumbered session',
+    })
+  if (localASN && (dynamicASN === 'internal' || peerASN === myASN))
+    on.warning({ path: 'spec.localASN', message: `has no effect in ${mode} mode for a peer of the same AS` })
 }
 
 /** `names` without `metallb.io/`. */

@@ -1,10 +1,10 @@
 /** Checks for combinations of peers that FRR does not support on one node. */
 
 import { intersects } from '../../core/collections/sets.ts'
-import type { ConfiguredPeer } from '../../core/config/index.ts'
+import { type ConfiguredPeer, oldestFirst } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
-import { warnAnnotations, warnZone } from './frr-k8s.ts'
+import { warnAnnotations, warnFrrLimits } from './frr-k8s.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
 import type { Labelled, ShareNode } from './snapshot.ts'
@@ -41,14 +41,14 @@ const RULES: readonly Rule[] = [
   },
 ]
 
-/** For each peer and rule, the first earlier peer that it conflicts with. */
+/** For each peer and rule, the oldest peer that it conflicts with. A speaker leaves out the peer with the error. */
 export function checkFrr(
   resources: readonly BGPPeerResource[],
   nodes: readonly Labelled[],
   report: Report,
   shareNode?: ShareNode,
 ): void {
-  const peers = resources.map(resource => ({
+  const peers = oldestFirst(resources, ({ metadata }) => metadata.creationTimestamp).map(resource => ({
     resource,
     spec: specOf(resource),
     nodes: nodesOf(resource, nodes),
@@ -102,12 +102,7 @@ function identifier({ peerAddress, interface: name = '', vrf }: Spec): string {
 /** Warns about settings that FRR does not support. FRR mode only. `parsed`: the same peers with their passwords. */
 export function warnFrr(peers: readonly BGPPeerResource[], parsed: readonly ConfiguredPeer[], report: Report): void {
   for (const peer of peers) {
-    if (/\s/.test(parsed.find(({ name }) => name === peer.metadata.name)?.password ?? ''))
-      reportOn('BGPPeer', peer, report).warning({
-        path: peer.spec?.password ? 'spec.password' : 'spec.passwordSecret',
-        message: 'FRR does not accept a password with a space: in FRR mode there will be no session',
-      })
-    warnZone(peer, report)
+    warnFrrLimits(peer, parsed, 'FRR', report)
     const single = 'has no effect in FRR mode: FRR sends one path for each address'
     warnAnnotations('BGPPeer', peer, ['add-path'], single, report)
     const unsigned = 'is not possible in FRR mode: FRR has no TCP-AO, and there will be no session'

@@ -23,6 +23,7 @@ import type { ConfigSnapshot, Labelled, ParseOptions } from './snapshot.ts'
 export { selectedPools } from './advertisement-selectors.ts'
 export { decodeBase64Text, encodeBase64Ascii } from './base64.ts'
 export { isBeingDeleted } from './deleted.ts'
+export { duplicatesByNode } from './duplicate-sessions.ts'
 export { BGP_EXTRAS } from './extras.ts'
 export { groupObjects, LISTS } from './group.ts'
 export { PREFIX_FROM_INTERFACE } from './link-prefix.ts'
@@ -94,7 +95,7 @@ function build(snapshot: ConfigSnapshot, read: Read, options: ParseOptions) {
   const advertisements = parseBgpAdvertisements(read.bgpAdvertisements, context, report)
   const extras = parseExtras(snapshot.configMaps ?? [], report)
   if (options.mode === 'frr') warnFrr(read.peers, peers, report)
-  if (options.mode === 'frr-k8s') warnFrrK8s(read.peers, read.bgpAdvertisements, extras, report)
+  if (options.mode === 'frr-k8s') warnFrrK8s(read.peers, peers, read.bgpAdvertisements, extras, report)
   const otherPeers = read.own === undefined ? [] : parseOtherPeers(snapshot.peers ?? [], read.own)
   const bgp: BgpConfig = { peers, advertisements, bfdProfiles, extras, ...(otherPeers.length > 0 && { otherPeers }) }
   checkEcho(pools, bgp, read, report)

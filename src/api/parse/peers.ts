@@ -56,12 +56,18 @@ export function parsePeers(
 
 /** The valid peers that only other nodes have. Their speakers report the errors. */
 export function parseOtherPeers(objects: readonly BGPPeerResource[], node: Labelled): ConfiguredPeer[] {
+  const others = readPeers(objects, undefined, () => {}).filter(({ spec }) => !concerns(node, spec?.nodeSelectors))
+  return validPeers(others)
+}
+
+/** Without their passwords, and with the overrides for `node`. `resources` are from `readPeers`. */
+export function validPeers(resources: readonly BGPPeerResource[], node?: Labelled): ConfiguredPeer[] {
   const invalid = new Set<string>()
   const report: Report = ({ name, severity }) => {
     if (severity === 'error') invalid.add(name)
   }
-  const others = readPeers(objects, undefined, report).filter(({ spec }) => !concerns(node, spec?.nodeSelectors))
-  return parsePeers(others, {}, report).flatMap(({ password: _, ...peer }) => (invalid.has(peer.name) ? [] : peer))
+  const peers = parsePeers(resources, { node }, report)
+  return peers.flatMap(({ password: _, ...peer }) => (invalid.has(peer.name) ? [] : peer))
 }
 
 function parseVariants(resource: BGPPeerResource, references: PeerReferences, on: ObjectReport): ConfiguredPeer {
@@ -89,7 +95,7 @@ function parsePeer(
   { profiles, secrets }: PeerReferences,
 ): ConfiguredPeer {
   const resource = { ...written, spec }
-  const { name } = resource.metadata
+  const { name, creationTimestamp: created } = resource.metadata
   const { nodeSelectors = [], sourceAddress: source } = spec
   const context = `parsing peer ${name} `
   const within: ObjectReport = { ...on, error: finding => on.error({ ...finding, message: context + finding.message }) }
@@ -106,6 +112,7 @@ function parsePeer(
   const plain = plainFields(spec)
   return {
     name,
+    ...(created && { created }),
     ...plain,
     ...parsePeerOptions(resource.metadata.annotations, plain, within),
     endpoint,

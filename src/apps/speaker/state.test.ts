@@ -108,6 +108,7 @@ test('for an unknown Service the answer has no decision', async () => {
     configuration: CONFIGURATION,
     learned: LEARNED,
     sessions: [],
+    timers: [],
   })
 })
 

@@ -3,7 +3,7 @@
 import type { HttpHandler } from '../../adapters/http/index.ts'
 import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
-import { type BgpProtocol, type Connections, correctionsOf } from '../../control/speaker/bgp/index.ts'
+import { type BgpProtocol, type Connections, correctionsOf, negotiatedTimers } from '../../control/speaker/bgp/index.ts'
 import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
 import type { Learned, NeighborState, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 import type { MembershipTroubles } from './membership.ts'
@@ -49,7 +49,7 @@ export function stateRoute(sources: StateSources): HttpHandler {
     }
     const { verdict, sessions } = serviceView(service, sources)
     const corrected = sessions.map(one => ({ ...one, ...corrections.get(one.address ?? '') }))
-    return json({ ...common, verdict, sessions: corrected.map(dated) })
+    return json({ ...common, verdict, sessions: corrected.map(dated), timers: negotiatedTimers(neighbors) })
   }
 }
 

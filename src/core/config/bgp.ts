@@ -10,6 +10,8 @@ export type BgpRole = 'provider' | 'rs' | 'rs-client' | 'customer' | 'peer'
 /** A BGPPeer of this node. Times are in milliseconds and may have fractions. */
 export interface Peer {
   readonly name: string
+  /** `metadata.creationTimestamp`. Absent if the object is not stored yet. */
+  readonly created?: string
   /** AS of the local side (`spec.myASN`). */
   readonly myAsn: number
   /** The AS of the peer, or whether it must be the same as ours or another (`spec.dynamicASN`). */
@@ -77,12 +79,12 @@ export function zoneOf(endpoint: Peer['endpoint']): string | undefined {
 }
 
 /** Whether the peer is in another AS than `myAsn`. Only then can FRR replace the AS of the session. */
-export function isExternal({ remoteAs, myAsn }: Peer): boolean {
+export function isExternal({ remoteAs, myAsn }: ConfiguredPeer): boolean {
   return remoteAs !== 'internal' && remoteAs !== myAsn
 }
 
 /** A peer that finds its own AS in a path drops the route as a loop: RFC 4271 section 9.1.2. */
-export function acceptsPrepend(peer: Peer): boolean {
+export function acceptsPrepend(peer: ConfiguredPeer): boolean {
   return isExternal(peer) && peer.remoteAs !== peer.localAsn
 }
 

@@ -1,6 +1,7 @@
 /** Turns a BGPPeer with `metallb.io/peer-from` into one peer for each default gateway of a node. */
-import { type Address, type Family, formatAddress, isLinkLocal, withZone } from '../ip/index.ts'
+import { type Address, type Family, isLinkLocal } from '../ip/index.ts'
 import type { ConfiguredPeer, Peer } from './bgp.ts'
+import { endpointText, oldestFirst, routerOf } from './duplicate-peers.ts'
 
 /** The next hop of a default route. */
 export interface Gateway {
@@ -43,7 +44,8 @@ export function resolvePeers(
 ): { peers: Peer[]; shadowed: Shadowed[] } {
   const peers = configured.filter(hasOwnEndpoint)
   const shadowed: Shadowed[] = []
-  for (const peer of configured.flatMap(one => peersAt(gateways, one))) {
+  const byAge = oldestFirst(configured, ({ created }) => created)
+  for (const peer of byAge.flatMap(written => peersAt(gateways, written))) {
     const other = peers.find(one => routerOf(one) === routerOf(peer))
     if (other === undefined) peers.push(peer)
     else shadowed.push({ peer, by: bgpPeerOf(other.name) })
@@ -57,7 +59,7 @@ function peersAt(gateways: readonly Gateway[], peer: ConfiguredPeer): Peer[] {
   const families = peer.endpoint.gateways
   const own = gateways.filter(({ family, vrf }) => families.includes(family) && vrf === peer.vrf)
   const endpoints = own.map(gateway => endpointAt(gateway, own))
-  const byName = new Map(endpoints.map(endpoint => [peer.name + SEPARATOR + textOf(endpoint), endpoint]))
+  const byName = new Map(endpoints.map(endpoint => [peer.name + SEPARATOR + endpointText(endpoint), endpoint]))
   return [...byName.keys()].sort().map(name => ({ ...peer, name, endpoint: byName.get(name)! }))
 }
 
@@ -71,13 +73,4 @@ function endpointAt(gateway: Gateway, all: readonly Gateway[]): Peer['endpoint']
   // The default routes of both families may have the same gateway.
   const routers = new Map(onLink.map(({ address }) => [address.value, address]))
   return { interface: gateway.interface, routers: [...routers.values()] }
-}
-
-function textOf(endpoint: Peer['endpoint']): string {
-  return 'interface' in endpoint ? endpoint.interface : withZone(formatAddress(endpoint.address), endpoint.zone)
-}
-
-/** FRR has one neighbor for each address and VRF, whatever its port is. */
-export function routerOf({ endpoint, vrf = '' }: Peer): string {
-  return `${textOf(endpoint)} ${vrf}`
 }

@@ -1,5 +1,6 @@
 export * from './bgp.ts'
 export * from './community.ts'
+export * from './duplicate-peers.ts'
 export * from './duration.ts'
 export * from './gateways.ts'
 export * from './model.ts'

@@ -14,6 +14,7 @@ import {
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons } from '../source/index.ts'
 import { isAboutAnnouncing, isControllerOnly } from './controller-only.ts'
+import { duplicateProblems } from './duplicate-peers.ts'
 import { firewallProblems } from './firewall.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
 import { missingPoolProblems } from './missing-pools.ts'
@@ -24,7 +25,7 @@ import { hostProblems } from './other-hosts.ts'
 import { partlyAnnounced } from './own-addresses.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
-import type { RouterRow, SessionRow } from './routers.ts'
+import { distinctRouters, type RouterRow, type SessionRow } from './routers.ts'
 import { serviceProblems } from './service-problems.ts'
 import type { ServiceRow } from './services.ts'
 import { notKnown } from './unread.ts'
@@ -43,6 +44,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...outdatedProblems(observed),
     ...ofConfiguration(observed.cluster),
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
+    ...duplicateProblems(observed.cluster),
     ...withoutSessions(rows, observed.cluster),
     ...serviceProblems(observed, rows.services, options),
     ...classProblems(observed, options),
@@ -132,7 +134,7 @@ function ofRouter(
 /** A warning: the rack of a router may have no nodes yet. Services that lack a route fail by themselves. */
 function withoutSessions({ routers, nodes }: Rows, cluster: Cluster): Found[] {
   if (nodes.length === 0) return []
-  return routers
+  return distinctRouters(routers, cluster)
     .filter(({ sessions }) => sessions === 0)
     .map(({ id, nodes: selected }) => {
       const about = { status: 'warn', part: 'bgp', code: 'peerWithoutSession', routers: [id] } as const

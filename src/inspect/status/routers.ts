@@ -9,6 +9,7 @@ import { selects } from '../../core/kubernetes/labels.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
+import { isDuplicateOn } from './duplicate-peers.ts'
 import { byNumber } from './order.ts'
 
 /** A BGPPeer. */
@@ -32,6 +33,7 @@ export interface SessionRow {
   readonly state: 'up' | 'down' | 'unknown'
   /** As `metallbctl show bgp` prints it. */
   readonly word: string
+  readonly isBfdUp?: true
   /** Routes. Known only if the speaker was queried. */
   readonly sent?: number
   readonly wanted?: number
@@ -65,6 +67,11 @@ export function routerRows(
     .sort((a, b) => byNumber(a.id, b.id))
 }
 
+/** Without the BGPPeers that are duplicates on all their nodes. */
+export function distinctRouters(routers: readonly RouterRow[], cluster: Cluster): RouterRow[] {
+  return routers.filter(({ id, nodes }) => nodes.length === 0 || nodes.some(node => !isDuplicateOn(node, id, cluster)))
+}
+
 export function silentIn(sessions: readonly RouterSessions[]): string[] {
   return sessions.flatMap(({ node, neighbors }) => (neighbors instanceof Error ? `${node}: ${neighbors.message}` : []))
 }
@@ -81,8 +88,9 @@ export function sessionRows(cluster: Cluster, queried: readonly RouterSessions[]
   const answered = queried.flatMap(({ node, neighbors, at }) =>
     neighbors instanceof Error ? [] : neighbors.map(one => rowOf(node, one, at)),
   )
+  const wanted = answered.filter(({ node, router, state }) => state === 'up' || !isDuplicateOn(node, router, cluster))
   const heard = new Set(queried.flatMap(({ node, neighbors }) => (neighbors instanceof Error ? [] : node)))
-  return [...answered, ...recordedRows(cluster, heard)].sort((a, b) => byNumber(a.id, b.id))
+  return [...wanted, ...recordedRows(cluster, heard)].sort((a, b) => byNumber(a.id, b.id))
 }
 
 /** A row for each BGPPeer and each node that it selects. A dead node cannot correct its objects, so it has none. */
@@ -92,7 +100,9 @@ function recordedRows(cluster: Cluster, except: ReadonlySet<string>): SessionRow
   const states = groupBy(cluster.sessionStates ?? [], ({ status }) => status?.node)
   return nodes.flatMap(({ metadata: { name, labels = {} } }) => {
     if (except.has(name) || members?.has(name) === false) return []
-    const own = peers.filter(({ spec }) => selects(spec?.nodeSelectors, labels))
+    const own = peers.filter(
+      ({ metadata, spec }) => selects(spec?.nodeSelectors, labels) && !isDuplicateOn(name, metadata.name, cluster),
+    )
     return own.flatMap(peer => recordedRowsOf(name, peer, statesOf(peer, own, states.get(name) ?? [])))
   })
 }
@@ -120,7 +130,7 @@ function nameInStates({ spec }: BGPPeerResource): string | undefined {
 function recordedRowsOf(node: string, { metadata, spec }: BGPPeerResource, states: States): SessionRow[] {
   const { peerPort = 179, vrf = '' } = spec ?? {}
   const statuses = states.length === 0 ? [undefined] : states.map(({ status }) => status)
-  return statuses.map(({ peer = '', bgpStatus: word } = {}) => {
+  return statuses.map(({ peer = '', bgpStatus: word, bfdStatus } = {}) => {
     const ipv6 = parseAddress(peer.replaceAll('-', ':'))
     const address = routerIn(spec) || (ipv6 === undefined ? peer : formatAddress(ipv6))
     return {
@@ -130,6 +140,7 @@ function recordedRowsOf(node: string, { metadata, spec }: BGPPeerResource, state
       address,
       state: word === undefined ? 'unknown' : word === 'Established' ? 'up' : 'down',
       word: word ?? 'Unknown',
+      ...(bfdStatus?.toLowerCase() === 'up' && { isBfdUp: true }),
     }
   })
 }
@@ -146,6 +157,7 @@ function rowOf(node: string, one: NeighborState, at: number): SessionRow {
     address,
     state: isUp ? 'up' : state === 'unknown' ? 'unknown' : 'down',
     word: stateWord(state),
+    ...(one.bfd?.state === 'up' && { isBfdUp: true }),
     sent: prefixesSent,
     wanted: prefixesWanted,
     ...(ago !== undefined && { since: toSeconds(at - ago) }),

@@ -4,11 +4,12 @@ import { type Status, worstOf } from '../diagnose/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, podsOf, versionOf } from '../source/index.ts'
 import { isControllerOnly } from './controller-only.ts'
+import { deadNodeRoutes } from './dead-node-routes.ts'
 import { type Note, notesOf } from './notes.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { PartId, ProblemRow } from './problem-row.ts'
 import { type Protection, protectionsOf } from './protections.ts'
-import { sessionCounts } from './routers.ts'
+import { distinctRouters, sessionCounts } from './routers.ts'
 import { isKnown } from './unread.ts'
 
 export interface Part {
@@ -30,6 +31,8 @@ export interface Summary {
   /** The protocols that are configured, and what runs BGP: `layer 2 and BGP (native)`. */
   readonly mode: string
   readonly protections: readonly Protection[]
+  /** Sentences on how long BGP routers keep the routes of a dead node. */
+  readonly deadNodeRoutes: readonly string[]
   readonly parts: readonly Part[]
   readonly notes: readonly Note[]
 }
@@ -82,6 +85,7 @@ export function summaryOf(observed: Observed, rows: Rows, problems: readonly Pro
     versions: [...new Set(pods.flatMap(pod => versionOf(pod) ?? []))].sort(),
     mode: modeOf(cluster),
     protections: protectionsOf(observed),
+    deadNodeRoutes: deadNodeRoutes(observed, rows.sessions),
     parts,
     notes: notesOf(observed, rows.services),
   }
@@ -131,11 +135,11 @@ function poolsText(_cluster: Cluster, { pools }: Rows): Facts {
   return [counted(pools.length, 'pool'), `${counted(used, 'address', 'addresses')} in use`]
 }
 
-function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): Facts {
+function sessionsText(cluster: Cluster, { routers, sessions: rows }: Rows): Facts {
   if (routers.length === 0) return []
   const { sessions, sessionsUp } = sessionCounts(rows)
   const unknown = notKnownText(rows.filter(({ state }) => state === 'unknown'))
-  return [`${sessionsUp}/${sessions} established`, unknown, counted(routers.length, 'router')]
+  return [`${sessionsUp}/${sessions} established`, unknown, counted(distinctRouters(routers, cluster).length, 'router')]
 }
 
 function servicesText(_cluster: Cluster, { services }: Rows, problems: readonly ProblemRow[]): Facts {

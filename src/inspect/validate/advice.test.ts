@@ -26,6 +26,7 @@ const summaryOf = ({ problems }: Verdict) =>
 
 const LAN = pool('lan', '192.0.2.0/24')
 const DUAL = pool('dual', '192.0.2.0/25, 192.0.2.128/25, "2001:db8::/120", "2001:db8:1::/120"')
+const INTERNAL = peer('', 'peerAddress: 198.51.100.2').replace('tor', 'core').replace('peerASN: 2', 'peerASN: 1')
 const WIDE = bgp('wide', 'aggregationLength: 24')
 const LOCAL = service('externalTrafficPolicy: Local')
 const OTHER = pool('other', '"2001:db8:2::/120", 203.0.113.0/24')
@@ -377,9 +378,35 @@ test('a valid change that the webhook refuses names the sequence in which it can
   assert.match(split!.message, /^in a server-side dry run/)
   assert.match(split!.hint!, /2\. delete lan; 3\. .* apply apps, and after it lan /)
   const both = (value: number) => ['a', 'b'].map(name => bgp(name, `localPref: ${value}`))
-  const { problems } = applying([LAN, peer(), node('a'), ...both(100)], both(200)).after
+  const { problems } = applying([LAN, INTERNAL, node('a'), ...both(100)], both(200)).after
   assert.deepEqual(
     problems.map(({ hint }) => hint?.match(/2\. delete (\w+);/)?.[1]),
     ['b', 'a'],
   )
 })
+
+const OVERRIDE = `metallb.io/node-overrides: '[{"nodeSelectors": [{"matchLabels": {"rack": "a"}}], "peerASN": 1}]'`
+const PREFERRED = bgp('all', 'localPref: 200')
+const PREPENDED = bgp('all', 'asPathPrepend: 2')
+const WITHOUT_EFFECT: [name: string, objects: string[], paths: string[], mode?: BgpMode][] = [
+  ['localPref for external peers', [PREFERRED, peer()], ['spec.localPref']],
+  ['localPref for both kinds of peers', [PREFERRED, peer(), INTERNAL], []],
+  ['localPref for the external one', [bgp('all', 'localPref: 9, peers: [tor]'), peer(), INTERNAL], ['spec.localPref']],
+  ['localPref for a peer that localASN makes internal', [PREFERRED, peer('localASN: 2')], []],
+  ['localPref for a peer with overrides', [PREFERRED, peer().replace('tor', `tor, annotations: {${OVERRIDE}}`)], []],
+  ['a prepend for internal peers', [PREPENDED, INTERNAL], ['spec.asPathPrepend']],
+  ['a prepend for both kinds of peers', [PREPENDED, peer(), INTERNAL], []],
+  ['a password with a space', [bgp('all'), peer('password: two words')], []],
+  ['a password with a space', [bgp('all'), peer('password: two words')], ['spec.password'], 'frr-k8s'],
+  [
+    'localASN for an internal peer',
+    [bgp('all'), INTERNAL.replace('myASN', 'localASN: 3, myASN')],
+    ['spec.localASN'],
+    'frr',
+  ],
+]
+for (const [name, objects, paths, mode = 'native'] of WITHOUT_EFFECT)
+  test(`${name} gets ${paths.length} warnings in ${mode} mode`, () => {
+    const { valid, problems } = validate([LAN, ...objects], mode)
+    assert.deepEqual([valid, problems.map(({ path }) => path)], [true, paths])
+  })

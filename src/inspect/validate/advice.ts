@@ -1,5 +1,12 @@
 /** Warnings that need a valid configuration, and objects beside it: Services, Nodes and FRRConfigurations. */
-import { type BgpMode, frrConfigurations, lintFamilies, lintFrrConfigurations, parseService } from '../../api/index.ts'
+import {
+  type BgpMode,
+  frrConfigurations,
+  lintFamilies,
+  lintFrrConfigurations,
+  lintRouteAttributes,
+  parseService,
+} from '../../api/index.ts'
 import { clusterUseProblems } from '../../core/allocator/index.ts'
 import { admit } from '../../core/announcement/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
@@ -36,6 +43,7 @@ export function adviceOn(config: Config, objects: readonly KubeObject[], options
   return [
     ...clusterUseProblems(config.pools, used),
     ...lintFamilies(config),
+    ...lintRouteAttributes(config, cluster.snapshot),
     ...serviceProblems(cluster, config, used, lbClass, unknowns),
     ...lintFrrConfigurations(frr, config.bgp?.peers ?? [], labelled),
   ]

@@ -58,7 +58,7 @@ function poolJson({ ranges, allocation, reservations, quotas, linkPrefix, ...res
 }
 
 function peerJson(peer: ConfiguredPeer) {
-  const { endpoint, sourceAddress, routerId, password, aoKeys, holdMs, keepaliveMs, connectMs, ...rest } = peer
+  const { endpoint, sourceAddress, routerId, password, aoKeys, holdMs, keepaliveMs, connectMs, created, ...rest } = peer
   return {
     ...rest,
     endpoint: 'address' in endpoint ? { ...endpoint, address: formatAddress(endpoint.address) } : endpoint,

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
-import { metallbctl } from '../../framework/lab/commands.ts'
+import { kubectl, metallbctl } from '../../framework/lab/commands.ts'
 import { answers, podsReady, whyNoLab } from '../../framework/lab/harness.ts'
 import { BGP_GUIDE, frrConfig, prepareRouter, serveWeb, whyNoFrr } from '../../framework/routers/bgp-router.ts'
 import { Frr } from '../../framework/routers/frr.ts'
-import { podYaml, serviceYaml } from '../../framework/workloads/index.ts'
+import { peerYaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PODS = ['web-1', 'web-2', 'web-3']
@@ -97,5 +97,27 @@ describe('BGP to a router with FRR', { skip }, () => {
     await waitFor(async () => (await established()) > before, 'the next session')
     await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back')
     assert.match(lab.logs('speaker-node1'), /"msg":"BGP session down".*"reason":"stopped"/)
+  })
+
+  test('a copy of the BGPPeer does not take its session at a restart, and status names it', async () => {
+    await lab.apply(peerYaml('copy', '192.168.10.1')) // the router would not accept it without the password
+    await lab.stopSpeaker('node1')
+    await waitFor(async () => (await hops('203.0.113.0/32')).length === 2, 'the path to be removed')
+    await lab.restartSpeaker('node1')
+    await waitFor(async () => (await hops('203.0.113.0/32')).length === 3, 'the path to come back')
+    const events = () => kubectl(lab, 'get', 'events', '-n', 'metallb-system')
+    await waitFor(async () => /Warning +duplicatePeer +bgppeer\/copy/.test(await events()), 'the event')
+    const { text } = await metallbctl(lab, ['status', '--wait', '--timeout', '30s'])
+    assert.match(text, /3\/3 established, 1 router\n.*BGPPeer copy duplicates the older BGPPeer tor/s)
+  })
+
+  test("status says how long the router keeps a dead node's routes", async () => {
+    const says = (text: string) =>
+      waitFor(async () => (await metallbctl(lab, ['status'])).text.includes(text), `status to say "${text}"`, 30_000)
+    await says('for up to 2.1 s (BFD)')
+    const timers = lab.plan.nodes.map(({ address }) => `neighbor ${address} timers 10 30`)
+    await frr.ask('configure terminal', 'router bgp 64513', ...timers)
+    await lab.apply(BGP_GUIDE.replace('bfdProfile: fast', "bfdProfile: ''").replace('holdTime: 9s', 'holdTime: 90s'))
+    await says('for up to 30 s (negotiated hold time, no BFD)')
   })
 })

@@ -9,7 +9,7 @@ import { bgpYaml, layer2Yaml, peerYaml, podYaml, serviceYaml } from '../workload
 const CONFIGURATION =
   layer2Yaml('lan', '192.168.10.200-192.168.10.207') +
   bgpYaml('public', '203.0.113.16/28', 'autoAssign: false') +
-  peerYaml('tor', '192.168.10.1')
+  peerYaml('tor', '192.168.10.1', 'holdTime: 9s')
 
 const BIRD_CONFIGURATION = buildBirdConfig({
   routerId: '192.168.10.1',

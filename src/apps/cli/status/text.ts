@@ -45,6 +45,7 @@ export function statusText(shown: Shown, layout: Layout): string {
     field(' ', 'Namespace', namespace),
     field(' ', 'Mode', mode),
     field(' ', 'Protections', protectionsText(summary.protections)),
+    ...summary.deadNodeRoutes.flatMap(text => wrapped(text, layout, TITLE_WIDTH + 2)).map(line => field(' ', '', line)),
     ...parts.flatMap(({ id, title, status, text }) => [
       field(style(...MARKS[status]), title, id === 'services' ? text + selectionText(shown) : text),
       ...(id === 'pools' ? poolLines(shown.pools, layout) : []),

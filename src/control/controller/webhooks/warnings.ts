@@ -1,5 +1,12 @@
 /** Warns of what `metallbctl validate` finds in the whole configuration once the object is stored. */
-import { type ConfigSnapshot, lintConfig, lintFamilies, type ParseOptions, parseConfig } from '../../../api/index.ts'
+import {
+  type ConfigSnapshot,
+  lintConfig,
+  lintFamilies,
+  lintRouteAttributes,
+  type ParseOptions,
+  parseConfig,
+} from '../../../api/index.ts'
 import { formatProblem, type Problem } from '../../../core/config/index.ts'
 import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import type { Endpoint } from './endpoints.ts'
@@ -32,8 +39,7 @@ function problemsIn(snapshot: ConfigSnapshot, parse: ParseOptions): Problem[] {
   const parsed = parseConfig(snapshot, parse)
   // Objects arrive one by one: a correct file has its pool before the advertisement.
   const mistakes = lintConfig(snapshot).filter(({ transient }) => !transient)
-  return [
-    ...('problems' in parsed ? parsed.problems : [...parsed.warnings, ...lintFamilies(parsed.config)]),
-    ...mistakes,
-  ]
+  if ('problems' in parsed) return [...parsed.problems, ...mistakes]
+  const { config, warnings } = parsed
+  return [...warnings, ...lintFamilies(config), ...lintRouteAttributes(config, snapshot), ...mistakes]
 }

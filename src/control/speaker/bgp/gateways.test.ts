@@ -124,3 +124,13 @@ test('without the annotation nothing is opened, and its removal leaves nothing',
   clock.advance(5000)
   assert.deepEqual([kernel.sockets, metrics.series.has(GAUGE)], [0, false])
 })
+
+test('of two BGPPeers for the gateways the older has the session, and the other gets an event', () => {
+  const peers = [
+    { ...tor(), name: 'copy', created: '2026' },
+    { ...tor(), created: '2025' },
+  ]
+  const { sessions, recorder } = speaker(peers, hop('192.0.2.1'))
+  assert.deepEqual(sessions(), ['copy 192.0.2.1 BGPPeer tor already has the session with this router', 'tor 192.0.2.1'])
+  assert.match(recorder.events.join(), /Warning duplicatePeer .*BGPPeer tor/)
+})

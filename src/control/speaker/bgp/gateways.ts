@@ -28,6 +28,7 @@ const KEEP_MS = 30_000
 /** Opens no socket and sets no timer while no BGPPeer of the node has the annotation. */
 export class GatewayPeers {
   readonly #options: GatewayOptions
+  readonly #reporter: BgpReporter
   readonly #listeners = new Listeners()
   /** With the time at which a route last had each. */
   readonly #gateways = new Map<string, Gateway & { readonly seenMs: number }>()
@@ -40,6 +41,7 @@ export class GatewayPeers {
 
   constructor(options: GatewayOptions) {
     this.#options = options
+    this.#reporter = new BgpReporter(options)
   }
 
   /** The sessions that the node should have now. From now on, only the gateways of these BGPPeers are followed. */
@@ -48,6 +50,9 @@ export class GatewayPeers {
     if (wanting.length === 0) this.stop()
     else if (this.#timer === undefined) this.#look()
     const { peers, shadowed } = resolvePeers(configured, [...this.#gateways.values()])
+    // A BGPPeer that names a gateway replaces that session on purpose.
+    const copies = shadowed.filter(({ by }) => wanting.some(({ name }) => name === by))
+    this.#reporter.duplicates(new Map(copies.map(({ peer, by }) => [bgpPeerOf(peer.name), by])))
     const all = [...peers, ...shadowed.map(({ peer }) => peer)]
     const gatewaysOf = (name: string) => all.flatMap(one => (bgpPeerOf(one.name) === name && gatewayOf(one.name)) || [])
     this.#missing = [
@@ -131,7 +136,7 @@ export class GatewayPeers {
     this.#reported.set(peer.name, gateways)
     metrics.gauge(BGP_GATEWAY_METRICS.gateways).set(gateways.length, { bgp_peer: peer.name })
     log.info({ event: 'gatewaysChanged', bgpPeer: peer.name, gateways, msg: 'default gateways of the BGPPeer' })
-    const target = new BgpReporter(this.#options).targetOf(peer)
+    const target = this.#reporter.targetOf(peer)
     const gone = (before ?? []).filter(one => !gateways.includes(one))
     const change = gone.length === 0 ? '' : `, and no longer ${gone.join(', ')}`
     if (gateways.length === 0)

@@ -1,7 +1,14 @@
 /** The sessions of this process with BGPPeers. */
 
 import { Listeners } from '../../../core/collections/listeners.ts'
-import { type BfdProfile, bgpPeerOf, type Peer } from '../../../core/config/index.ts'
+import {
+  type BfdProfile,
+  bgpPeerOf,
+  type Duplicates,
+  duplicatesAmong,
+  type Peer,
+  sessionEndsOf,
+} from '../../../core/config/index.ts'
 import { formatAddress, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { sleep } from '../../../ports/index.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
@@ -37,6 +44,7 @@ export class NativeSessions implements BgpBackend {
   /** Their metrics, so that an alert sees them as down. */
   #missingMetrics: SessionMetrics[] = []
   #peers: Peers = { peers: [], bfdProfiles: [] }
+  #duplicates: Duplicates = new Map()
   #complete = false
 
   constructor(context: PeerContext, routes: Routes) {
@@ -98,6 +106,9 @@ export class NativeSessions implements BgpBackend {
    */
   setPeers(config: Peers): void {
     this.#peers = config
+    const usable = config.peers.filter(peer => passwordProblem(peer) === undefined)
+    this.#duplicates = duplicatesAmong(usable, sessionEndsOf)
+    this.#reporter.duplicates(this.#duplicates)
     this.#neighbors.follow(config.peers)
     this.#sync()
   }
@@ -109,6 +120,7 @@ export class NativeSessions implements BgpBackend {
     for (const [name, session] of [...this.#sessions]) {
       const peer = desired.get(name)
       if (peer === undefined) this.#close(name, session, { kind: 'deconfigured' }, { reason: 'removedFromConfig' })
+      else if (this.#duplicates.has(name)) this.#close(name, session, { kind: 'reconfigured' }, { reason: 'duplicate' })
       else this.#change(peer, session)
     }
     for (const name of this.#missing.keys()) if (!desired.has(name)) this.#missing.delete(name)
@@ -128,7 +140,8 @@ export class NativeSessions implements BgpBackend {
   /** Peers that cannot have a session, except those whose session another BGPPeer already has. */
   #idlePeers(): Peer[] {
     const missing = [...this.#missing.values()].map(({ peer }) => peer)
-    return missing.filter(peer => this.#duplicateProblem(peer) === undefined)
+    const taken = new Set(Array.from(this.#sessions.values(), ({ peer }) => sessionEndsOf(peer)))
+    return missing.filter(peer => !taken.has(sessionEndsOf(peer)))
   }
 
   /** Changes the running session, or replaces it where the change needs a new one. */
@@ -247,9 +260,9 @@ export class NativeSessions implements BgpBackend {
     return this.#peers.bfdProfiles.find(({ name }) => name === bfdProfile)
   }
 
-  #duplicateProblem(peer: Peer): string | undefined {
-    const duplicate = [...this.#sessions.values()].find(session => isSameSession(session.peer, peer))
-    return duplicate && `BGPPeer ${duplicate.peer.name} already has the session with this address, port, VRF and source`
+  #duplicateProblem({ name }: Peer): string | undefined {
+    const original = this.#duplicates.get(name)
+    return original && `BGPPeer ${original} already has the session with this address, port, VRF and source`
   }
 
   /** `why` is logged. */
@@ -265,13 +278,4 @@ export class NativeSessions implements BgpBackend {
     this.#sessions.delete(name)
     session.stop(stopReason)
   }
-}
-
-type SessionEnds = Pick<Peer, 'port' | 'vrf' | 'sourceAddress'> & { readonly endpoint: Parameters<typeof peerText>[0] }
-
-/** Two BGPPeers with the same addresses are the same session: routers would close one of two (RFC 4271 section 6.8). */
-function isSameSession(a: SessionEnds, b: SessionEnds): boolean {
-  const text = ({ endpoint, port, vrf = '', sourceAddress }: SessionEnds) =>
-    `${peerText(endpoint)} ${port} ${vrf} ${sourceAddress && formatAddress(sourceAddress)}`
-  return text(a) === text(b)
 }

@@ -340,6 +340,17 @@ test('if two BGPPeers mean the same session, one has it, and the other takes ove
   setup.untilEstablished('tor-b')
 })
 
+test('the older of two BGPPeers has their session, whichever arrives first, and the other gets one event', () => {
+  const [copy, original] = [aBgpPeer({ name: 'copy', created: '2026' }), aBgpPeer({ created: '2025' })]
+  for (const before of [[], [copy], [original], [copy, original]]) {
+    const setup = new BgpSetup()
+    setup.setPeers(...before)
+    setup.setPeers(copy, original)
+    assert.deepEqual([...setup.native.sessions.keys()], ['tor-a'])
+    assert.match(setup.recorder.events.join('\n'), /^Warning duplicatePeer .*the older BGPPeer tor-a.*$/)
+  }
+})
+
 test('a session that goes down is counted as a flap', async () => {
   const setup = new BgpSetup()
   const router = await setup.router()

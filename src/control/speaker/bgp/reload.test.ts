@@ -22,6 +22,7 @@ const RESTARTS = { gracefulRestart: true }
 /** Each new field must be added here, or this does not compile. */
 const PEER_FIELDS: { readonly [field in keyof Required<Peer>]: readonly PeerChange[] } = {
   name: [['name', { name: 'tor-z' }, 'replaced']],
+  created: [['the age', { created: '2026-01-01T00:00:00Z' }, 'nothing']],
   myAsn: [
     ['myASN', { myAsn: 64510 }, 'replaced'],
     ['myASN behind a localASN', { myAsn: 64510, localAsn: 64500 }, 'nothing', { localAsn: 64500 }],

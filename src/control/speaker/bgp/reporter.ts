@@ -1,5 +1,5 @@
 /** The log lines and events about BGP sessions. They are the same whether the speaker, FRR or frr-k8s runs BGP. */
-import { bgpPeerOf, gatewayOf, type Peer } from '../../../core/config/index.ts'
+import { bgpPeerOf, type Duplicates, duplicateText, gatewayOf, type Peer } from '../../../core/config/index.ts'
 import type { EventTarget, LogFields, Logger } from '../../../ports/index.ts'
 import type { PeerContext } from './peer-context.ts'
 import { peerText } from './settings.ts'
@@ -10,6 +10,7 @@ export class BgpReporter {
   readonly #options: ReporterOptions
   /** Names of the peers whose sessions `observed` last saw established. */
   readonly #established = new Set<string>()
+  #duplicates: Duplicates = new Map()
 
   constructor(options: ReporterOptions) {
     this.#options = options
@@ -19,6 +20,17 @@ export class BgpReporter {
   refused({ name, endpoint }: Peer, error: string): void {
     const msg = 'failed to create BGP session'
     this.#options.log.error({ op: 'syncPeers', peer: peerText(endpoint), bgpPeer: bgpPeerOf(name), error, msg })
+  }
+
+  /** Takes all present duplicates, and writes an event for each new one. */
+  duplicates(duplicates: Duplicates): void {
+    const { recorder, node } = this.#options
+    for (const [name, original] of duplicates) {
+      if (this.#duplicates.get(name) === original) continue
+      const message = `node "${node}": ${duplicateText(name, original)}`
+      recorder.event(this.targetOf({ name }), 'Warning', 'duplicatePeer', message)
+    }
+    this.#duplicates = duplicates
   }
 
   up(peer: Peer, details?: LogFields): void {

@@ -7,8 +7,8 @@ import { identifierOf } from './router-id.ts'
 
 /** As FRR sends it. */
 export const DEFAULT_LOCAL_PREF = 100
-const DEFAULT_HOLD_MS = 90_000
-const RESTART_SECONDS = 120
+export const DEFAULT_HOLD_MS = 90_000
+export const RESTART_SECONDS = 120
 /** CS6, network control. */
 export const TRAFFIC_CLASS = 0xc0
 

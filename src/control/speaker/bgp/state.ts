@@ -3,8 +3,9 @@
 import { formatCommunity, type Peer } from '../../../core/config/index.ts'
 import { formatAddress, formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import type { LivenessStatus } from '../../../ports/index.ts'
+import { settingsOf as bfdSettingsOf } from '../../../protocols/bfd/index.ts'
 import { describeClose, type Route } from '../../../protocols/bgp/index.ts'
-import type { NeighborState, RouteState, SessionCause } from '../../../speaker-api/index.ts'
+import type { NeighborState, RouteState, SessionCause, SessionTimers } from '../../../speaker-api/index.ts'
 import { bfdState } from './bfd-state.ts'
 import { neighborConfig } from './neighbor-config.ts'
 import type { PeerSession } from './peer-session.ts'
@@ -80,6 +81,16 @@ export function missingState(peer: Peer, why?: string, cause: SessionCause = 'no
     config: neighborConfig(peer),
     routes: [],
   }
+}
+
+export function negotiatedTimers(neighbors: readonly NeighborState[]): SessionTimers[] {
+  return neighbors
+    .filter(({ state }) => state === 'established')
+    .map(({ name: peer, holdMs, bfd }) => {
+      if (bfd?.state !== 'up' || bfd.session === undefined) return { peer, holdMs }
+      // RFC 5880 section 6.8.4: the router counts our packets by our multiplier.
+      return { peer, holdMs, bfdMs: bfdSettingsOf(bfd.profile).multiplier * bfd.session.transmitIntervalMs }
+    })
 }
 
 /** `open sent` → `OpenSent`, as vtysh prints it. */

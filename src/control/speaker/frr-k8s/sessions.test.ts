@@ -416,11 +416,11 @@ test('a session that must be protected is not written without its protection, an
   assert.match(String(setup.bgp.state()[0]?.missing), /no TTL security/)
 })
 
-test('of two BGPPeers that an override gives the same router, the first has the session', async () => {
+test('of two BGPPeers that an override gives the same router, the older has the session', async () => {
   const setup = new Setup()
-  await setup.begin(aBgpPeer(), aBgpPeer({ name: 'tor-b' }))
+  await setup.begin(aBgpPeer({ created: '2026' }), aBgpPeer({ name: 'tor-b', created: '2025' }))
   const reasons = setup.bgp.state().map(({ cause, missing }) => cause === 'notStarted' && missing)
-  assert.deepEqual(reasons, [false, 'BGPPeer tor-a already has this neighbor'])
+  assert.deepEqual(reasons, ['BGPPeer tor-b already has this neighbor', false])
 })
 
 test('a speaker in another mode removes the FRRConfiguration of frr-k8s mode once the API server answers', async () => {

@@ -4,7 +4,7 @@
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
-import { acceptsPrepend, familiesOf, type Peer, routerOf, zoneOf } from '../../../core/config/index.ts'
+import { acceptsPrepend, duplicatesAmong, familiesOf, type Peer, routerOf, zoneOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/kubernetes/object.ts'
 import { worded } from '../../../core/reasons/reason.ts'
@@ -140,9 +140,12 @@ export class FrrK8sSessions implements BgpBackend, Task {
   setPeers(config: Peers): void {
     this.#peers = config
     const missing = new Map<string, string>()
+    const usable = config.peers.filter(peer => problemOf(peer) === undefined)
+    const duplicates = duplicatesAmong(usable, routerOf)
+    this.#reporter.duplicates(duplicates)
     for (const peer of config.peers) {
-      const first = config.peers.find(one => routerOf(one) === routerOf(peer) && !missing.has(one.name))!
-      const why = problemOf(peer) ?? (first === peer ? undefined : `BGPPeer ${first.name} already has this neighbor`)
+      const original = duplicates.get(peer.name)
+      const why = problemOf(peer) ?? (original && `BGPPeer ${original} already has this neighbor`)
       if (why === undefined) continue
       missing.set(peer.name, why)
       if (this.#missing.get(peer.name) !== why) this.#reporter.refused(peer, why)

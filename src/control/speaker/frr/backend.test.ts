@@ -107,8 +107,13 @@ test('a session that is down has the state of the BFD session that FRR keeps', a
 test('a peer that FRR does not support does not affect the others', async () => {
   const setup = new Setup()
   setup.bgp.complete()
-  const duplicate = aBgpPeer({ name: 'tor-b' })
-  await setup.follow('', aBgpPeer(), duplicate, aBgpPeer({ name: 'other', vrf: 'red', password: 'a\nb' }))
+  const duplicate = aBgpPeer({ name: 'tor-b', created: '2026' })
+  await setup.follow(
+    '',
+    duplicate,
+    aBgpPeer({ created: '2025' }),
+    aBgpPeer({ name: 'other', vrf: 'red', password: 'a\nb' }),
+  )
   assert.ok(!setup.frr.config.includes('vrf red'))
   assert.match(setup.bgp.view('tor-b', []).why ?? '', /BGPPeer tor-a already has this neighbor/)
   assert.match(setup.bgp.view('other', []).why ?? '', /line break/)

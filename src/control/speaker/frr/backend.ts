@@ -1,12 +1,12 @@
 /** METALLB_BGP_TYPE=frr: an FRR beside the speaker runs BGP. */
 import { Listeners } from '../../../core/collections/listeners.ts'
-import { familiesOf, type Peer } from '../../../core/config/index.ts'
+import { duplicatesAmong, familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
 import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../ports/index.ts'
 import { type NeighborState, type SessionView, unsentFields } from '../../../speaker-api/index.ts'
 import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
-import { neighborId, neighborProblem } from './neighbor.ts'
+import { neighborProblem } from './neighbor.ts'
 import {
   bfdPeerOf,
   neighborOf,
@@ -77,17 +77,20 @@ export class FrrBackend implements BgpBackend {
   setPeers({ peers, bfdProfiles, extras = '' }: Peers): void {
     const { hostname, logLevel } = this.#options
     const before = this.#missing
+    const usable = peers.filter(peer => neighborProblem(peer) === undefined)
+    const duplicates = duplicatesAmong(usable, routerOf)
+    this.#reporter.duplicates(duplicates)
     const taken = new Map<string, Peer>()
     const missing = new Map<string, { peer: Peer; why: string }>()
     for (const peer of peers) {
-      const duplicate = taken.get(neighborId(peer))
-      const why = neighborProblem(peer) ?? (duplicate && `BGPPeer ${duplicate.name} already has this neighbor`)
-      if (why === undefined) taken.set(neighborId(peer), peer)
+      const original = duplicates.get(peer.name)
+      const why = neighborProblem(peer) ?? (original && `BGPPeer ${original} already has this neighbor`)
+      if (why === undefined) taken.set(peer.name, peer)
       else missing.set(peer.name, { peer, why })
       if (why !== undefined && before.get(peer.name)?.why !== why) this.#reporter.refused(peer, why)
     }
     this.#missing = missing
-    this.#peers = new Map([...taken.values()].map(peer => [peer.name, peer]))
+    this.#peers = taken
     this.#settings = { peers: [...taken.values()], bfdProfiles, extras, hostname, logLevel }
     this.#reporter.keepOnly(this.#settings.peers)
     if (this.#complete) this.#writer.follow(this.#settings)

@@ -23,5 +23,8 @@ export const OF_STATUS = {
     problem('nodeCheckBlocked', GUIDE.layer2, 'running nodes do not answer a check that an enabled option needs'),
     problem('ownerOffNetwork', GUIDE.layer2, 'the announcing node reports no link in the subnet of the address'),
   ],
-  bgp: [problem('peerWithoutSession', GUIDE.bgp, 'no node has a session with a BGPPeer')],
+  bgp: [
+    problem('peerWithoutSession', GUIDE.bgp, 'no node has a session with a BGPPeer'),
+    problem('duplicatePeer', GUIDE.bgp, 'an older BGPPeer has the same session on a node'),
+  ],
 }
