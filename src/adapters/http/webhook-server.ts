@@ -2,7 +2,7 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http'
 import type { Server as TlsServer } from 'node:https'
 import { type Clock, type KeyPair, type Logger, sleep, type Task } from '../../ports/index.ts'
-import { formatJson, parseJson } from '../kube/json.ts'
+import { formatJson, parseJson } from '../system/json.ts'
 import { https } from '../system/node-http.ts'
 import { endConnections, guarded, listen, PLAIN_TEXT } from './server.ts'
 import type { TlsOptions } from './tls-options.ts'

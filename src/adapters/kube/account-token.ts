@@ -4,8 +4,8 @@
  */
 import type { ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
+import { isFields, parseJson } from '../system/json.ts'
 import { type Connection, describe } from './connection.ts'
-import { isFields, parseJson } from './json.ts'
 import { objectPath } from './paths.ts'
 import { errorOfAnswer } from './status.ts'
 

@@ -1,8 +1,8 @@
 /** Implements the port KubeApi over HTTP. */
 import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type ListOptions, type Patch, type Random } from '../../ports/index.ts'
+import { type Fields, formatJson, isFields, parseJson } from '../system/json.ts'
 import { type ApiAnswer, type ApiRequest, type Connection, describe } from './connection.ts'
-import { type Fields, formatJson, isFields, parseJson } from './json.ts'
 import { collectionPath, formatQuery, objectPath } from './paths.ts'
 import { pause, repeatDelayMs } from './retry.ts'
 import { errorOfAnswer } from './status.ts'

@@ -8,8 +8,8 @@ import { type TestContext, test } from 'node:test'
 import { getCACertificates, type TLSSocket } from 'node:tls'
 import { selfSigned } from '../http/index.ts'
 import { systemClock } from '../system/clock.ts'
+import { formatJson } from '../system/json.ts'
 import { Connection, CredentialsError, loadAccess } from './index.ts'
-import { formatJson } from './json.ts'
 
 const pair = selfSigned(['localhost', '127.0.0.1'], Date.now())
 const other = selfSigned(['other'], Date.now())

@@ -2,8 +2,9 @@
  * Credential plugins:
  * https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
  */
+
+import { type Fields, isFields } from '../system/json.ts'
 import { CredentialsError, type Identity } from './access.ts'
-import { type Fields, isFields } from './json.ts'
 import type { PluginPolicy } from './kuberc.ts'
 
 export interface ExecPlugin {

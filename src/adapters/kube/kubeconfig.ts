@@ -2,11 +2,11 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { type Fields, isFields } from '../system/json.ts'
 import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
 import type { FollowedFiles } from './followed-files.ts'
-import { type Fields, isFields } from './json.ts'
 
 /** One mapping of a file. It knows its position, so that every error names file and field. */
 export class Section {

@@ -4,10 +4,10 @@
  */
 import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join, resolve } from 'node:path'
+import { type Fields, isFields } from '../system/json.ts'
 import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
-import { type Fields, isFields } from './json.ts'
 
 export type Env = Readonly<Record<string, string | undefined>>
 

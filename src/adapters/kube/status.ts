@@ -1,6 +1,6 @@
 /** Converts meta/v1 Status objects and HTTP statuses into KubeErrors. */
 import { KubeError, type KubeErrorCode } from '../../ports/index.ts'
-import { type Fields, isFields, parseJson } from './json.ts'
+import { type Fields, isFields, parseJson } from '../system/json.ts'
 
 /** Reasons of meta/v1 Status that are more precise than the HTTP status. */
 const BY_REASON: Readonly<Record<string, KubeErrorCode>> = {

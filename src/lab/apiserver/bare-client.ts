@@ -1,7 +1,7 @@
 /** A minimal HTTP client for tests of the server. It returns status, headers and text of each response unchanged. */
 import { type ClientRequest, request as httpRequest, type IncomingMessage } from 'node:http'
 import { request as httpsRequest } from 'node:https'
-import { parseJson, toJson } from './json.ts'
+import { formatJson, parseJson } from '../../adapters/system/json.ts'
 import { type Fields, isFields } from './object.ts'
 import type { ApiServer } from './server.ts'
 
@@ -55,7 +55,7 @@ function open(
   answered: (response: IncomingMessage) => void,
 ): ClientRequest {
   const authorization: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${token}` }
-  const bytes = body === undefined ? undefined : Buffer.from(typeof body === 'string' ? body : toJson(body))
+  const bytes = body === undefined ? undefined : Buffer.from(typeof body === 'string' ? body : formatJson(body))
   // Node sets no content-length for the body of a DELETE.
   const length: Record<string, number> = bytes === undefined ? {} : { 'content-length': bytes.length }
   const headers = { ...authorization, ...length, accept, 'content-type': contentType }

@@ -1,8 +1,8 @@
 /** Request bodies. */
 import type { IncomingMessage } from 'node:http'
 import { parse as parseYaml } from 'yaml'
+import { parseJson } from '../../adapters/system/json.ts'
 import { ApiError, badRequest, unsupportedMediaType } from './errors.ts'
-import { parseJson } from './json.ts'
 import { decodeProtobuf } from './protobuf.ts'
 
 /** The limit of the real API server. */

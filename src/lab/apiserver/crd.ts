@@ -1,7 +1,8 @@
 /** CustomResourceDefinitions: validation, defaults and status, and the resources that they define. */
+
+import { formatJson } from '../../adapters/system/json.ts'
 import { type Cause, invalidValue, required } from '../../api/kubernetes/validation/index.ts'
 import { brokenRules } from './cel.ts'
-import { toJson } from './json.ts'
 import { jsonPath } from './jsonpath.ts'
 import { type Fields, fieldsAt, isFields, type KubeJson, listAt, timestamp, valueAt } from './object.ts'
 import { defineResource, type Resource } from './resources.ts'
@@ -118,5 +119,5 @@ function printed([value, ...more]: unknown[], type: string): unknown {
   if (more.length > 0) return [value, ...more].map(String).join(',')
   if (type === 'date') return age(value)
   if (type === 'integer' || type === 'number' || type === 'boolean') return value
-  return typeof value === 'string' ? value : toJson(value)
+  return typeof value === 'string' ? value : formatJson(value)
 }

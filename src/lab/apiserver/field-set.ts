@@ -3,7 +3,7 @@
  * notation of FieldsV1: `f:name` is a field, `k:{"name":"a"}` an item of a list with keys, `v:"a"` an item of a set.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { toJson } from './json.ts'
+import { formatJson } from '../../adapters/system/json.ts'
 import { type Fields, isFields } from './object.ts'
 import type { Resource } from './resources.ts'
 import { childSchema, type Schema } from './schema.ts'
@@ -154,10 +154,10 @@ export function isGranularList(value: unknown, schema: Schema): value is unknown
 
 /** The path element of an item of a granular list. An absent key has its default value. */
 export function itemElement(item: unknown, schema: Schema): string {
-  if (schema['x-kubernetes-list-type'] === 'set' || !isFields(item)) return `v:${toJson(item)}`
+  if (schema['x-kubernetes-list-type'] === 'set' || !isFields(item)) return `v:${formatJson(item)}`
   const keys = [...(schema['x-kubernetes-list-map-keys'] ?? [])].sort()
   const values = keys.map(key => [key, item[key] ?? schema.items?.properties?.[key]?.default])
-  return `k:${toJson(Object.fromEntries(values.filter(([, value]) => value !== undefined)))}`
+  return `k:${formatJson(Object.fromEntries(values.filter(([, value]) => value !== undefined)))}`
 }
 
 export function partSchema(schema: Schema, name: string): Schema {

@@ -1,6 +1,7 @@
 /** Handles one request: authentication, authorization, dispatch and response. */
 import { type IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
+import { formatJson } from '../../adapters/system/json.ts'
 import type { ObjectRef } from '../../core/kubernetes/object.ts'
 import type { Tokens, User } from './auth.ts'
 import { authenticate } from './auth.ts'
@@ -12,7 +13,6 @@ import type { DeleteOptions } from './deletion.ts'
 import { aggregated, legacy, versionInfo } from './discovery.ts'
 import { ApiError, badRequest, methodNotAllowed, type Status, unknownPath } from './errors.ts'
 import type { Faults, RequestSummary } from './faults.ts'
-import { toJson } from './json.ts'
 import { type Fields, fieldsAt, isFields } from './object.ts'
 import { OPENAPI_V2, openApiDocument, openApiIndex, openApiV2Protobuf } from './openapi.ts'
 import { forwardPort } from './port-forward.ts'
@@ -310,7 +310,7 @@ function jsonOr404(value: unknown): Answer {
   return json(value)
 }
 
-const json = (value: unknown, code = 200): Answer => ({ code, body: `${toJson(value)}\n` })
+const json = (value: unknown, code = 200): Answer => ({ code, body: `${formatJson(value)}\n` })
 const text = (body: string, code = 200): Answer => ({ code, body })
 
 function refuse(response: ServerResponse, error: unknown): void {

@@ -1,5 +1,4 @@
 export type { TokenUser } from './auth.ts'
-export { parseJson, toJson } from './json.ts'
 export { kubeconfig } from './kubeconfig.ts'
 export type { KubeJson } from './object.ts'
 export { createPki, issueUser, type Pki } from './pki.ts'

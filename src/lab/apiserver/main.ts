@@ -3,7 +3,8 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { parse, parseAllDocuments } from 'yaml'
-import { type ApiServer, parseJson, type Snapshot, startApiServer, type TokenUser, toJson } from './index.ts'
+import { formatJson, parseJson } from '../../adapters/system/json.ts'
+import { type ApiServer, type Snapshot, startApiServer, type TokenUser } from './index.ts'
 
 const USAGE = `usage: main.ts [--port N] [--host ADDRESS] [--advertise HOST] [--name SAN]… [--plain-http]
   [--tokens FILE]        a YAML or JSON list of {token, user, groups}
@@ -56,7 +57,7 @@ function writeKubeconfigs(server: ApiServer, directory: string, users: readonly 
 
 /** Writes to a new file and renames it, so that a kill during the write leaves the previous snapshot intact. */
 function writeSnapshot(server: ApiServer, file: string): void {
-  writeFileSync(`${file}.new`, toJson(server.snapshot()), { mode: 0o600 })
+  writeFileSync(`${file}.new`, formatJson(server.snapshot()), { mode: 0o600 })
   renameSync(`${file}.new`, file)
 }
 
@@ -82,7 +83,7 @@ async function main(): Promise<void> {
   if (flags['kubeconfig-dir'] !== undefined) writeKubeconfigs(server, flags['kubeconfig-dir'], users)
   if (file !== undefined) keepSnapshot(server, file, Number(flags['snapshot-seconds']) * 1000)
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void end(server, file))
-  console.log(toJson({ ready: true, url: server.url, pid: process.pid }))
+  console.log(formatJson({ ready: true, url: server.url, pid: process.pid }))
 }
 
 /** Writes immediately, so that the certificates survive an early kill, and later after changes. */

@@ -4,7 +4,7 @@
  * because kubectl would then expect merge keys in the schemas.
  */
 import { createHash } from 'node:crypto'
-import { toJson } from './json.ts'
+import { formatJson } from '../../adapters/system/json.ts'
 import type { Fields } from './object.ts'
 import { componentName, componentSchemas } from './openapi-schemas.ts'
 import type { Registry } from './registry.ts'
@@ -15,7 +15,7 @@ export function openApiIndex(registry: Registry): Fields {
   const roots = new Set(registry.all().map(rootOf))
   const paths = [...roots].map(root => {
     const hash = createHash('sha512')
-      .update(toJson(openApiDocument(registry, root)))
+      .update(formatJson(openApiDocument(registry, root)))
       .digest('hex')
       .toUpperCase()
     return [root, { serverRelativeURL: `/openapi/v3/${root}?hash=${hash}` }]

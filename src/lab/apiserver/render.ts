@@ -1,6 +1,7 @@
 /** Response formats, selected by the Accept header: whole objects, their metadata, or a table. */
+
+import { formatJson } from '../../adapters/system/json.ts'
 import { apiVersionOf } from '../../core/kubernetes/object.ts'
-import { toJson } from './json.ts'
 import type { Resource } from './resources.ts'
 import type { Entry } from './store.ts'
 import { type IncludeObject, partial, table } from './table.ts'
@@ -27,19 +28,25 @@ export function rendererFor(resource: Resource, accept: string, include: string 
 function objects(resource: Resource): Renderer {
   const one = ({ text }: Entry) => text
   const head = `{"kind":"${resource.kind}List","apiVersion":"${apiVersionOf(resource)}","metadata":`
-  return { one, list: (entries, metadata) => `${head}${toJson(metadata)},"items":[${entries.map(one).join(',')}]}\n` }
+  return {
+    one,
+    list: (entries, metadata) => `${head}${formatJson(metadata)},"items":[${entries.map(one).join(',')}]}\n`,
+  }
 }
 
 function tables(resource: Resource, include: IncludeObject): Renderer {
   const rows = (entries: readonly Entry[], metadata: ListMetadata) => {
     const shown = entries.map(({ object }) => object)
-    return toJson(table(resource.columns, shown, { ...metadata }, include))
+    return formatJson(table(resource.columns, shown, { ...metadata }, include))
   }
   return { one: entry => rows([entry], { resourceVersion: String(entry.revision) }), list: rows }
 }
 
 function partials(): Renderer {
   const head = '{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":'
-  const one = ({ object }: Entry) => toJson(partial(object))
-  return { one, list: (entries, metadata) => `${head}${toJson(metadata)},"items":[${entries.map(one).join(',')}]}\n` }
+  const one = ({ object }: Entry) => formatJson(partial(object))
+  return {
+    one,
+    list: (entries, metadata) => `${head}${formatJson(metadata)},"items":[${entries.map(one).join(',')}]}\n`,
+  }
 }

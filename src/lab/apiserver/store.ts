@@ -1,6 +1,7 @@
 /** Objects by resource, with one revision counter for all of them and a bounded history for watches that resume. */
+
+import { formatJson } from '../../adapters/system/json.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
-import { toJson } from './json.ts'
 import { compareText, type KubeJson } from './object.ts'
 
 /** One object at one revision. Its JSON text is created on first use and cached. */
@@ -19,7 +20,7 @@ export class Entry {
   }
 
   get text(): string {
-    this.#text ??= toJson(this.object)
+    this.#text ??= formatJson(this.object)
     return this.#text
   }
 }

@@ -2,10 +2,10 @@
  * Watches: streams with one JSON event per line, which start at a revision, carry bookmarks and end after a timeout.
  */
 import type { ServerResponse } from 'node:http'
+import { formatJson } from '../../adapters/system/json.ts'
 import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import type { Conversions } from './conversion.ts'
 import { ApiError, expired } from './errors.ts'
-import { toJson } from './json.ts'
 import { requestedRevision, wholeNumber } from './reads.ts'
 import type { Renderer } from './render.ts'
 import type { Resource } from './resources.ts'
@@ -152,7 +152,7 @@ class Watch {
   }
 
   fail(error: ApiError): void {
-    this.#send('ERROR', toJson(error.status))
+    this.#send('ERROR', formatJson(error.status))
     this.end()
   }
 
@@ -173,7 +173,7 @@ class Watch {
     if (this.#store.revision < this.#fromRevision) return
     const { resource } = this.#request
     const metadata = { resourceVersion: String(this.#store.revision), creationTimestamp: null, annotations }
-    const text = toJson({ kind: resource.kind, apiVersion: apiVersionOf(resource), metadata })
+    const text = formatJson({ kind: resource.kind, apiVersion: apiVersionOf(resource), metadata })
     this.#inOrder(() => this.#send('BOOKMARK', text))
   }
 

@@ -1,6 +1,6 @@
 /** Calls webhooks as their WebhookClientConfig says (admissionregistration.k8s.io and apiextensions.k8s.io). */
 import { type RequestOptions, request } from 'node:https'
-import { parseJson, toJson } from './json.ts'
+import { formatJson, parseJson } from '../../adapters/system/json.ts'
 import { type Fields, fieldsAt, isFields, listAt } from './object.ts'
 import type { Store } from './store.ts'
 
@@ -32,7 +32,7 @@ export class WebhookClient {
     const target = this.#target(config)
     target.url.searchParams.set('timeout', `${timeoutSeconds}s`)
     const ca = typeof config.caBundle === 'string' ? Buffer.from(config.caBundle, 'base64').toString() : undefined
-    const body = Buffer.from(toJson(review))
+    const body = Buffer.from(formatJson(review))
     const { host = target.url.hostname.replace(/^\[|\]$/g, ''), servername } = target
     const headers = { 'content-type': 'application/json', accept: 'application/json', 'content-length': body.length }
     const options: RequestOptions = {

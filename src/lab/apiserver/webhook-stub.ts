@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import { parseJson, toJson } from './json.ts'
+import { formatJson, parseJson } from '../../adapters/system/json.ts'
 import type { Fields } from './object.ts'
 import { createPki } from './pki.ts'
 
@@ -38,7 +38,7 @@ export class WebhookStub {
       this.requests.push(request)
       const { httpStatus = 200, ...answer } = await this.answer(request, incoming.url!)
       response.writeHead(Number(httpStatus), { 'content-type': 'application/json' })
-      response.end(toJson({ ...head, response: { uid: request.uid, ...answer } }))
+      response.end(formatJson({ ...head, response: { uid: request.uid, ...answer } }))
     })
   }
 

@@ -28,11 +28,11 @@ export function parseJson(text: string): unknown {
   )
 }
 
-export function formatJson(value: unknown): string {
+export function formatJson(value: unknown, indent?: number): string {
   try {
-    return JSON.stringify(value) // several times as fast as with a replacer, but it refuses bigints
+    return JSON.stringify(value, undefined, indent) // much faster than with a replacer, but it refuses bigints
   } catch {
-    const marked = JSON.stringify(value, (_key, inner) => (typeof inner === 'bigint' ? MARK + inner : inner))
+    const marked = JSON.stringify(value, (_key, inner) => (typeof inner === 'bigint' ? MARK + inner : inner), indent)
     return marked.replace(MARKED, '$1')
   }
 }
