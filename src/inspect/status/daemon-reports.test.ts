@@ -128,6 +128,7 @@ const nodeWithIt = (name: string, type = 'InternalIP') => ({
   ...node(name),
   status: { addresses: [{ type, address: '192.0.2.1' }] },
 })
+const FIRST_ADDRESS = [reportOf('n2', 'host-addresses', { subnets: ['192.0.2.4/30'] }), service('web', '192.0.2.4')]
 const TWO_ANSWER = ['fail addressConflict default/web']
 
 const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
@@ -143,6 +144,12 @@ const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
   [
     'a Service with the broadcast address',
     [reportOf('n2', 'host-addresses', { subnets: ['192.0.2.0/30'] }), service('web', '192.0.2.3')],
+    ['fail reservedAddress default/web'],
+  ],
+  ['a Service with the first address', FIRST_ADDRESS, ['warn reservedAddress default/web']],
+  [
+    'a reserved address for which a host answers',
+    [...FIRST_ADDRESS, conflict('n1', '192.0.2.4')],
     ['fail reservedAddress default/web'],
   ],
   ['a gateway in the pool that no Service has', [gateway('192.0.2.9')], []],

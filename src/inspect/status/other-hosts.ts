@@ -26,9 +26,8 @@ export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]):
       // The owner of a dual-stack Service announces only the address that is not another node's.
       const isWithheld = addresses.length > 1 && listed.has(ip)
       const second = interim.has(id) || isWithheld ? undefined : secondNode(ip, layer2, kernels.get(ip))
-      const claims = [hosts.get(ip), reservedClaim(ip, reserved.get(ip), layer2), ...reported, second].filter(
-        claim => claim !== undefined,
-      )
+      const ofSubnet = reservedClaim(ip, reserved.get(ip), layer2.length > 0, reported.some(Boolean))
+      const claims = [hosts.get(ip), ofSubnet, ...reported, second].filter(claim => claim !== undefined)
       const claim = claims.find(({ status }) => status === 'fail') ?? claims[0]
       if (claim === undefined) return []
       const fix = `give the Service another address, and take ${ip} out of its pool`
@@ -70,9 +69,14 @@ function reservedAddresses({ configurationStates }: Cluster, listed: ReadonlySet
 }
 
 /** Many clients do reach the first address of a subnet, and a router elsewhere follows a BGP route to the last. */
-function reservedClaim(ip: string, used: UsedRange | undefined, layer2Owners: readonly string[]): Claim | undefined {
+function reservedClaim(
+  ip: string,
+  used: UsedRange | undefined,
+  isLayer2: boolean,
+  hasConflict: boolean,
+): Claim | undefined {
   if (used === undefined) return undefined
-  const status = used.reservedAs === 'broadcast' && layer2Owners.length > 0 ? 'fail' : 'warn'
+  const status = hasConflict || (isLayer2 && used.reservedAs === 'broadcast') ? 'fail' : 'warn'
   return { status, code: 'reservedAddress', summary: reservedStatement(ip, used.by) }
 }
 
