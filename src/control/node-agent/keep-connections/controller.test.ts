@@ -1,6 +1,7 @@
 /** When the controller uses the kernel. test/e2e/node-agent shows what the real kernel then does. */
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { decodeMessage, headerOf, TICK_MS } from '../../../protocols/holders/index.ts'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
@@ -35,7 +36,8 @@ async function idleAgent() {
     metrics: { gauge: () => ({ set: () => {} }) },
     problems: { update: () => {} },
   } as never).start()
-  await clock.advance(20_000)
+  await setImmediate() // for its first search of conntrack
+  clock.advance(20_000)
   kernel.install.mock.resetCalls()
   kernel.held.mock.resetCalls()
   sent.length = 0
@@ -44,7 +46,7 @@ async function idleAgent() {
 
 test('an idle agent renews its lease, but writes no rule and decodes no set', async () => {
   const { clock, kernel, sent } = await idleAgent()
-  await clock.advance(30_000)
+  clock.advance(30_000)
   assert.deepEqual([kernel.install.mock.callCount(), kernel.held.mock.callCount()], [0, 0])
   assert.ok(sent.some(message => message.join() === headerOf('renewal').join()))
 })
@@ -53,13 +55,13 @@ test('an idle agent claims the address of a first connection in the next tick', 
   const { clock, kernel, sent } = await idleAgent()
   kernel.held.mock.mockImplementation(() => [{ index: 2, address: WEB }])
   kernel.hasHeldChanged = () => true
-  await clock.advance(TICK_MS)
+  clock.advance(TICK_MS)
   assert.deepEqual(decodeMessage(sent[0]!, 'ipv4'), { type: 'claim', addresses: [WEB] })
 })
 
 test('an idle agent writes removed rules again within 10 s', async () => {
   const { clock, kernel } = await idleAgent()
   kernel.isIntact = () => false
-  await clock.advance(10_000)
+  clock.advance(10_000)
   assert.equal(kernel.install.mock.callCount(), 1)
 })
