@@ -41,7 +41,7 @@ async function consoleOf(...objects: KubeObject[]) {
       await live.clock.advanceAsync(50)
     },
     async poll(everyMs: number) {
-      await shown.polls.find(one => one.everyMs === everyMs)!.poll()
+      for (const task of shown.polls) if (task.everyMs === everyMs) await task.poll()
       await this.refresh()
     },
   }
@@ -272,4 +272,17 @@ test('the console goes on if the API server is unreachable while it queries the 
     firstView(feed).model.sessions.map(({ state }) => state),
     ['unknown'],
   )
+})
+
+test('answers from before a node went down are renewed, so that its speaker is not said to run', async () => {
+  const shown = await consoleOf(node('n2'), speakerPod('n2'))
+  const { live, feed } = shown
+  feed.open(aPage().send)
+  live.podAnswer = () => aView('n1', { speaker: { members: ['n1', 'n2'] } })
+  await shown.querySpeakers()
+  live.podAnswer = () => aView('n1', { speaker: { members: ['n1'] } })
+  live.put({ ...node('n2'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } } as KubeObject)
+  await shown.refresh()
+  await shown.poll(3000)
+  assert.equal(firstView(feed).model.problems[0]!.code, 'speakerDown')
 })

@@ -11,6 +11,7 @@ import {
   IP,
   OVERLAPPING,
   probed,
+  TO,
   VIEWS,
 } from '../../testing/inspect/diagnosis.ts'
 import { node, object, pool, service, slice, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
@@ -127,4 +128,10 @@ test('if its speaker does not answer, its BGPSessionState says so', () => {
   const status = { node: 'n1', peer: '192.0.2.1', bgpStatus: 'Idle' }
   const state = object('frrk8s.metallb.io/v1beta1', 'BGPSessionState', { name: 'n1-tor' }, { status })
   assert.deepEqual(namesAt({ objects: BY_BGP, cluster: { sessionStates: [state] } }).node, ['n2', 'n3'])
+})
+
+test('endpoints that only got an empty datagram are not shown as working', () => {
+  const statusWith = (protocol?: 'UDP') =>
+    path(probed(byNode(() => ({ connections: [{ ...TO.endpoint, protocol }] })))).links.at(-1)!.status
+  assert.deepEqual([statusWith(), statusWith('UDP')], ['pass', 'skipped'])
 })
