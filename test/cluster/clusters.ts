@@ -50,6 +50,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'ingress', nodes: 3, proxy: 'nftables', scenarios: ['ingress'] },
   { name: 'ingress-servers', nodes: 3, servers: 3, hasNewerEtcd: true, proxy: 'nftables', scenarios: ['ingress'] },
   { name: 'firewalls', nodes: 2, proxy: 'nftables', scenarios: ['firewalls'] },
+  { name: 'planes', nodes: 3, proxy: 'nftables', scenarios: ['data-planes'] },
   { name: 'dhcp', nodes: 2, proxy: 'nftables', scenarios: ['dhcp'] },
   { name: 'addresses', nodes: 1, proxy: 'nftables', scenarios: ['last-address'] },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'] },

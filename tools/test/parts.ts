@@ -73,6 +73,7 @@ const TABLE: readonly Row[] = [
   ['cluster/quiet', 'release', 15.9, 'cluster --cluster quiet'],
   ['cluster/install', 'release', 9.6, 'cluster --cluster install'],
   ['cluster/operator', 'release', 4.2, 'cluster --cluster operator'],
+  ['cluster/planes', 'release', 4, 'cluster --cluster planes'],
   ['cluster/keeping', 'release', 3.2, 'cluster --cluster keeping'],
   ['cluster/keeping-ipt', 'release', 2.6, 'cluster --cluster keeping-ipt'],
   ['cluster/servers', 'release', 2, 'cluster --cluster servers'],

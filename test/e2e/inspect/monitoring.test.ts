@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { type Lab, run, startLab, waitFor } from '../../../src/lab/index.ts'
 import { PANELS, RULES } from '../../framework/deploy/monitoring.ts'
+import { PROMETHEUS_ACCOUNT, Prometheus, type Target } from '../../framework/deploy/prometheus.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { setTable } from '../../framework/faults/network.ts'
 import { kubectl, sh, sysctl } from '../../framework/lab/commands.ts'
@@ -12,7 +13,6 @@ import { BIRD, Bird } from '../../framework/routers/bird.ts'
 import { whyNotInstalled } from '../../framework/skip.ts'
 import { layer2Yaml, POOL_SIX, poolYaml, resourceYaml, serviceYaml } from '../../framework/workloads/index.ts'
 import { failProxyCheck } from '../proxy-health.ts'
-import { Prometheus } from './prometheus.ts'
 
 const skip = whyNoLab() ?? whyNotInstalled('prometheus', 'openssl', BIRD) ?? false
 
@@ -38,6 +38,19 @@ const MISTAKES = [
 const patient = (config: string) =>
   config.replace(/(multiplier:?) 3/i, '$1 250').replace('holdTime: 9s', 'holdTime: 90s')
 
+function targetsOf({ control, plan }: Lab): Target[] {
+  const speakers = plan.nodes.map(({ name, mgmt }) => ({ job: 'speaker', pod: `speaker-${name}`, address: mgmt }))
+  return [{ job: 'controller', pod: 'controller', address: control.address }, ...speakers]
+}
+
+async function tokenOf(lab: Lab): Promise<string> {
+  await lab.apply(PROMETHEUS_ACCOUNT)
+  const path = '/api/v1/namespaces/monitoring/serviceaccounts/prometheus-k8s/token'
+  const { stdout, stderr, code } = await lab.kubectl(['create', '--raw', path, '-f', '-'], { input: '{}' })
+  assert.equal(code, 0, stderr)
+  return JSON.parse(stdout).status.token
+}
+
 describe('alerts and dashboards', { skip }, () => {
   let lab: Lab
   let bird: Bird
@@ -53,9 +66,9 @@ describe('alerts and dashboards', { skip }, () => {
       controllerFlags,
       speakerFlags: ['--avoid-dead-nodes-port=7949'],
     })
-    prometheus = new Prometheus(lab)
+    prometheus = new Prometheus(lab.control.netns)
     bird = new Bird({ netns: lab.router.netns, config: patient(birdConfig(lab)) })
-    await Promise.all([prometheus.start(), bird.start()])
+    await Promise.all([prometheus.start(targetsOf(lab), await tokenOf(lab)), bird.start()])
     ;({ address } = await serveDemo(lab))
     await lab.apply(patient(BGP_GUIDE) + POOL_SIX + serviceAt('routed', '203.0.113.1'))
   })

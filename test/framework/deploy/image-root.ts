@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isFresh, must } from '../../../src/lab/index.ts'
 import { buildInfo } from '../../../tools/bundle/build-info.ts'
-import { ARCHITECTURES } from '../../../tools/image/layers.ts'
+import { OWN_ARCHITECTURE } from '../../../tools/image/layers.ts'
 import { whyNoLab } from '../lab/harness.ts'
 import { whyNotInstalled } from '../skip.ts'
 
@@ -12,7 +12,7 @@ const UNPACKED = 'build/images.unpacked'
 const SLOW = { timeoutMs: 500_000 }
 
 /** This machine's architecture by its name in images. */
-export const [OWN = ''] = Object.entries(ARCHITECTURES).find(([, node]) => node === process.arch) ?? []
+export const OWN = OWN_ARCHITECTURE
 
 /** The reason to skip tests that build images and start containers, or undefined. */
 export function whyNoImages(): string | undefined {

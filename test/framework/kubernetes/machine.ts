@@ -70,10 +70,15 @@ export class Machine extends Node {
   }
 
   /** Restarts kube-proxy with its health port on this address. */
-  async bindProxyHealth(address: string): Promise<void> {
+  bindProxyHealth(address: string): Promise<void> {
+    return this.configureProxy({ healthzBindAddress: `${address}:10256` })
+  }
+
+  /** Restarts kube-proxy with these fields of its configuration changed. */
+  async configureProxy(fields: object): Promise<void> {
     const file = join(this.dir, 'kube-proxy.json')
     const config = JSON.parse(readFileSync(file, 'utf8'))
-    writeFileSync(file, JSON.stringify({ ...config, healthzBindAddress: `${address}:10256` }))
+    writeFileSync(file, JSON.stringify({ ...config, ...fields }))
     await this.kill(/^kube-proxy /)
     await this.startDaemons()
   }

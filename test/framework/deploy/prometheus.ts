@@ -1,14 +1,13 @@
-/**
- * Prometheus on the control machine of a lab. It scrapes controller and speakers as the ServiceMonitors describe it.
- */
+/** Prometheus in a network namespace. It scrapes controller and speakers as the ServiceMonitors describe it. */
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { type Lab, waitFor } from '../../../src/lab/index.ts'
-import { Daemons } from '../../framework/daemon.ts'
-import { RULES } from '../../framework/deploy/monitoring.ts'
+import { waitFor } from '../../../src/lab/index.ts'
+import { Daemons } from '../daemon.ts'
+import { RULES } from './monitoring.ts'
 
 const LISTEN = '127.0.0.1:9090'
-const ACCOUNT = `
+/** The account monitoring/prometheus-k8s, with only the permissions that deploy/prometheus grants. */
+export const PROMETHEUS_ACCOUNT = `
 apiVersion: v1
 kind: Namespace
 metadata: { name: monitoring }
@@ -17,9 +16,15 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: { name: prometheus-k8s, namespace: monitoring }
 ---
-`
+${readFileSync('deploy/prometheus/common/rbac.yaml', 'utf8')}`
 
 type Labels = Readonly<Record<string, string>>
+
+export interface Target {
+  readonly job: string
+  readonly pod: string
+  readonly address: string
+}
 
 export interface Sample {
   readonly metric: Labels
@@ -34,21 +39,14 @@ export interface RuleState {
 }
 
 export class Prometheus extends Daemons {
-  readonly #lab: Lab
-
-  constructor(lab: Lab) {
-    super(lab.control.netns)
-    this.#lab = lab
-  }
-
   /** The rules are those of deploy/prometheus, but wait for one second instead of minutes. */
-  async start(): Promise<void> {
+  async start(targets: readonly Target[], token: string): Promise<void> {
     const { dir } = this
     const rules = RULES.map(rule => ({ ...rule, for: rule.for && '1s' }))
     const config = {
       global: { scrape_interval: '1s', evaluation_interval: '250ms' },
       rule_files: ['rules.json'],
-      scrape_configs: [await this.#scrapeConfig()],
+      scrape_configs: [scrapeConfig(targets, token)],
     }
     writeFileSync(`${dir}/rules.json`, JSON.stringify({ groups: [{ name: 'metallb', rules }] }))
     writeFileSync(`${dir}/config.json`, JSON.stringify(config))
@@ -75,32 +73,18 @@ export class Prometheus extends Daemons {
     const form = field === undefined ? [] : ['--data-urlencode', field]
     return this.output(['curl', '-s', '--noproxy', '*', ...form, `http://${LISTEN}/${path}`])
   }
+}
 
-  async #scrapeConfig(): Promise<object> {
-    const { control, plan } = this.#lab
-    const target = (job: string, pod: string, address: string) => ({
+function scrapeConfig(targets: readonly Target[], token: string): object {
+  return {
+    job_name: 'metallb',
+    scheme: 'https',
+    honor_labels: true,
+    tls_config: { insecure_skip_verify: true },
+    authorization: { credentials: token },
+    static_configs: targets.map(({ job, pod, address }) => ({
       targets: [`${address}:9120`],
       labels: { job, pod, container: job, namespace: 'metallb-system', service: `${job}-monitor-service` },
-    })
-    return {
-      job_name: 'metallb',
-      scheme: 'https',
-      honor_labels: true,
-      tls_config: { insecure_skip_verify: true },
-      authorization: { credentials: await this.#token() },
-      static_configs: [
-        target('controller', 'controller', control.address),
-        ...plan.nodes.map(({ name, mgmt }) => target('speaker', `speaker-${name}`, mgmt)),
-      ],
-    }
-  }
-
-  /** A token with only the permissions that deploy/prometheus grants. */
-  async #token(): Promise<string> {
-    await this.#lab.apply(ACCOUNT + readFileSync('deploy/prometheus/common/rbac.yaml', 'utf8'))
-    const path = '/api/v1/namespaces/monitoring/serviceaccounts/prometheus-k8s/token'
-    const { stdout, stderr, code } = await this.#lab.kubectl(['create', '--raw', path, '-f', '-'], { input: '{}' })
-    assert.equal(code, 0, stderr)
-    return JSON.parse(stdout).status.token
+    })),
   }
 }
