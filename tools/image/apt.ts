@@ -23,8 +23,7 @@ export async function openApt(architecture: string, folder: string): Promise<Dow
   // apt only warns of an unreachable source, and later says that the package does not exist.
   const [warning] = /Failed to fetch.*/.exec((await apt('update')).stderr) ?? []
   return async (...packages) => {
-    // Without the suffix, apt takes the package of another architecture if its sources have only that.
-    await apt('download', ...packages.map(name => `${name}:${architecture}`)).catch(error => {
+    await apt('download', ...packages).catch(error => {
       throw warning ? new Error(`${error.message} after a warning (${warning})`) : error
     })
   }

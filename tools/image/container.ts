@@ -61,9 +61,10 @@ export function writeImagesIn(engine: Engine, dir: string, architectures: readon
     {
       echo 'installing elfutils (apt-get)'
       apt-get update -qq
-      DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends elfutils >/dev/null
+      export DEBIAN_FRONTEND=noninteractive DEBCONF_NOWARNINGS=yes
+      apt-get install -qq --no-install-recommends elfutils >/dev/null
       echo 'installing the build tools (npm)'
-      npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null
+      npm ci --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >/dev/null
       node tools/image/main.ts --arch ${architectures.join()} --out /images
     } >&2 &
     wait $! # a command in the foreground would delay the trap
