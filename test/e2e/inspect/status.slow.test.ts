@@ -60,7 +60,9 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     await kubectl('create clusterrolebinding reader --clusterrole metallb-status --serviceaccount default:reader')
     const [limited, full] = [await ctl('status', reader), await ctl('status')]
     assert.equal(limited.code, 0)
-    assert.ok(limited.stdout.startsWith(`${full.stdout}\n- Not known: whether the memberlist keys`), limited.stdout)
+    const note = /- Not known: whether the memberlist keys.*\n {2}Next: .*\n\n/
+    assert.match(limited.stdout, note)
+    assert.equal(limited.stdout.replace(note, ''), full.stdout.replace('negotiated hold time', 'configured hold time'))
     for (const line of ['get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
       assert.deepEqual(await ctl(line, reader), await ctl(line))
   })
