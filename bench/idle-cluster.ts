@@ -1,6 +1,6 @@
-// Measures what an idle node costs on real Kubernetes: three nodes, deploy/all-in-one's manifest with high availability,
-// and many layer 2 Services, from 135 seconds after the last change. With --upstream, that program then replaces our
-// speakers and node agents, and the target is that both together have used no more CPU time than it does. Needs root.
+// Measures what an idle node costs on real Kubernetes: three nodes, the manifest with high availability, and many
+// layer 2 Services, from 135 seconds after the last change. With --upstream, that program then replaces our speakers
+// and node agents, and the target is that both together have used no more CPU time than it does. Needs root.
 // With --ingresses it measures fast endpoint removal instead, without and with the back ends of so many Ingresses.
 // Run: npm run bench -- idle-cluster [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM | --ingresses=N]
 
