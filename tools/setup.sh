@@ -181,6 +181,14 @@ install_upstream() {
   install -m 644 "$(go env GOMODCACHE)/$module@v$1/config/manifests/metallb-native.yaml" "$root"
 }
 
+# The chart of a release of upstream: install_upstream_chart VERSION
+install_upstream_chart() {
+  local chart="$CACHE/upstream-$1/chart" module="go.universe.tf/metallb@v$1"
+  [ ! -d "$chart" ] || return 0
+  install_go && go mod download "$module" && mkdir -p "$chart.new" || return 1
+  cp -rT --no-preserve=mode "$(go env GOMODCACHE)/$module/charts/metallb" "$chart.new" && mv "$chart.new" "$chart"
+}
+
 # The manifests and charts of upstream's releases, from which the tests switch.
 install_upstream_files() {
   local root="$CACHE/upstream-files" module=go.universe.tf/metallb version source

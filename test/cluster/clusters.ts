@@ -2,8 +2,8 @@
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 
 export interface TestCluster extends ClusterOptions {
-  /** The images that it needs beside ours. With `none`, the nodes do not get ours either. */
-  readonly images?: 'frr' | 'upstream' | 'none'
+  /** The images that it needs beside ours. With `none` and `only-upstream`, the nodes do not get ours. */
+  readonly images?: 'frr' | 'upstream' | 'none' | 'only-upstream'
   readonly scenarios: readonly string[]
 }
 
@@ -32,8 +32,16 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'api', nodes: 1, proxy: 'nftables', scenarios: ['kube-api'] },
   { name: 'files', nodes: 1, proxy: 'nftables', scenarios: ['sequences', 'files'] },
   { name: 'deploy', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy'] },
-  { name: 'deploy-one', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-registry'] },
+  {
+    name: 'deploy-one',
+    nodes: 1,
+    proxy: 'nftables',
+    images: 'none',
+    scenarios: ['deploy-kubeconfig', 'deploy-registry'],
+  },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
+  { name: 'deploy-switch', nodes: 2, proxy: 'nftables', images: 'only-upstream', scenarios: ['deploy-switch'] },
+  { name: 'deploy-off', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy-node-off'] },
   { name: 'second-day', nodes: 1, proxy: 'nftables', scenarios: ['second-day'] },
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },
   { name: 'oldest-deploy', nodes: 3, ...OLDEST, images: 'none', scenarios: ['deploy'] },

@@ -21,7 +21,13 @@ import {
   upstreamArchive,
 } from '../framework/kubernetes/setup/images.ts'
 import { publishReleases } from '../framework/kubernetes/setup/published.ts'
-import { LAST_RELEASE, RELEASES, type Release, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import {
+  LAST_RELEASE,
+  NEWEST_UPSTREAM,
+  RELEASES,
+  type Release,
+  releaseAt,
+} from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
 import { CLUSTERS, type TestCluster } from './clusters.ts'
@@ -89,10 +95,10 @@ function candidates(): readonly TestCluster[] {
 async function buildImages({ name, images, scenarios }: TestCluster): Promise<string[]> {
   console.log(`metallb: building the images for the cluster '${name}'`)
   const archives = [await metallbArchive(scenarios.flatMap(scenario => RELEASES_OF[scenario] ?? []))]
-  if (images === 'none') {
+  if (images === 'none' || images === 'only-upstream') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.
     if (!(await areImagesCurrent([OWN]))) throw new Error(`the cluster '${name}' needs a checkout without changes`)
-    return [await busyboxArchive()]
+    return [await busyboxArchive(), ...(images === 'none' ? [] : [await upstreamArchive([NEWEST_UPSTREAM])])]
   }
   if (images === 'frr') archives.push(await frrArchive())
   if (images === 'upstream') archives.push(await upstreamArchive())

@@ -7,7 +7,7 @@ import { whyNotInstalled } from './skip.ts'
 /** `install_upstream_files` of tools/setup.sh takes them from upstream's Go module, a folder for each release. */
 const RELEASES = join(CACHE, 'upstream-files')
 
-type ReleaseFile = 'metallb-native.yaml' | 'metallb-frr-k8s.yaml' | 'chart-rendered.yaml' | 'chart-values.yaml'
+type ReleaseFile = `metallb-${'native' | 'frr' | 'frr-k8s'}.yaml` | 'chart-rendered.yaml' | 'chart-values.yaml'
 
 /** The options of a test that reads these files. */
 export const needsUpstream = () => ({ skip: whyNotInstalled(RELEASES) })

@@ -1,14 +1,15 @@
 /** What would keep MetalLB from serving in this cluster. These checks run before the build. */
-import { parseNode, podsOf } from '../../src/api/index.ts'
+import { parseNode } from '../../src/api/index.ts'
 import { formatWithHint } from '../../src/core/config/index.ts'
-import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, type Range } from '../../src/core/ip/index.ts'
+import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains } from '../../src/core/ip/index.ts'
+import type { DataPlane } from '../../src/core/kubernetes/data-plane.ts'
 import { type KubeObject, objectKey } from '../../src/core/kubernetes/object.ts'
 import { EXCLUDE_LABEL, handlesClass } from '../../src/core/kubernetes/service.ts'
 import { check } from '../../src/inspect/validate/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
-import { type ClusterState, NAMESPACE } from './cluster.ts'
-import { RELEASE, type Values } from './helm.ts'
-import type { Installed } from './installed.ts'
+import { type ClusterState, isReady, NAMESPACE, type Node } from './cluster.ts'
+import type { Values } from './helm.ts'
+import { runsServiceLb } from './k3s.ts'
 
 export interface Finding {
   /** An error stops the command. */
@@ -21,59 +22,36 @@ export interface Facts extends ClusterState {
   readonly values: Values
   /** The pools, advertisements and peers that the chart makes of them. */
   readonly configuration: readonly KubeObject[]
-  readonly registry: string | undefined
+  readonly dataPlane?: DataPlane
 }
 
-const error = (message: string): Finding => ({ severity: 'error', message })
-const note = (message: string): Finding => ({ severity: 'note', message })
+export const error = (message: string): Finding => ({ severity: 'error', message })
+export const note = (message: string): Finding => ({ severity: 'note', message })
 export const warning = (message: string): Finding => ({ severity: 'warning', message })
 
 /** Nodes do not report the length of their prefix. */
 const USUAL_PREFIX_LENGTH = { ipv4: 24, ipv6: 64 }
 
-/** A switch has choices that this command must not make, such as the BGP mode. */
-export function refuseOtherInstallation({ pods }: ClusterState, installed: Installed | undefined): void {
-  if (installed?.images !== undefined) return
-  const pod = [...podsOf('controller', pods), ...podsOf('speaker', pods)].find(
-    ({ metadata: { labels = {}, deletionTimestamp } }) =>
-      deletionTimestamp === undefined && [labels.app, labels['app.kubernetes.io/name']].includes('metallb'),
-  )
-  const found = installed ? `Helm release ${RELEASE}` : pod && `Pod ${objectKey(pod.metadata)}`
-  if (found === undefined) return
-  throw new Error(
-    `MetalLB is already installed (${found}), and not by this command. ` +
-      'docs/guide/install.md says how to switch from upstream or to upgrade, while Services keep their addresses.',
-  )
-}
-
-export function checkRelease(installed: Installed | undefined): Finding[] {
-  if (installed?.droppedRevision === undefined) return []
-  const command = `helm get values ${RELEASE} -n ${NAMESPACE} --revision ${installed.droppedRevision} -o yaml`
-  return [
-    warning(
-      `a helm upgrade has dropped the values of the last run. To restore them, give this output to -f: ${command}`,
-    ),
-  ]
-}
-
 export function checkCluster(facts: Facts): Finding[] {
-  const checks = [checkNodes, checkPlacement, checkOtherLoadBalancer, checkKubeProxy, checkConfiguration, checkNetwork]
+  const checks = [checkPlacement, checkOtherLoadBalancer, checkKubeProxy, checkConfiguration, checkNetwork]
   return checks.flatMap(findingsOf => [...findingsOf(facts)])
 }
 
-function* checkNodes({ nodes, registry }: Facts): Iterable<Finding> {
-  for (const { metadata, status } of nodes) {
+/** Whether the nodes can get the images. */
+export function* checkNodes(nodes: readonly Node[], registry: string | undefined): Iterable<Finding> {
+  if (!nodes.some(isReady)) yield error('no node is ready')
+  for (const { metadata } of nodes.filter(node => !isReady(node)))
+    yield warning(`${metadata.name} is not ready, and is skipped`)
+  for (const { metadata, status } of nodes.filter(isReady)) {
     const { architecture, osImage, containerRuntimeVersion: runtime } = status.nodeInfo
     if (!(architecture in ARCHITECTURES))
       yield error(`${metadata.name} is ${architecture}, for which there is no image`)
-    if (!status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'))
-      yield error(`${metadata.name} is not ready, so the rollout would not end: repair or delete that node`)
     if (registry === undefined && (osImage.startsWith('Talos') || !runtime.startsWith('containerd:')))
       yield error(`${metadata.name} (${osImage}, ${runtime}) has no ctr that could import images: add --registry`)
   }
 }
 
-function* checkPlacement({ nodes, values: { controller, speaker } }: Facts): Iterable<Finding> {
+function* checkPlacement({ nodes, values: { controller, speaker, highAvailability } }: Facts): Iterable<Finding> {
   if (!speaker?.ignoreExcludeLB && nodes.every(({ metadata: { labels = {} } }) => EXCLUDE_LABEL in labels))
     yield error(
       `all nodes have the label ${EXCLUDE_LABEL}, so none would announce: ` +
@@ -83,12 +61,12 @@ function* checkPlacement({ nodes, values: { controller, speaker } }: Facts): Ite
   if (areTainted && !controller?.tolerations?.length)
     yield error('all nodes have a taint, so the controller would not start: remove one, or set controller.tolerations')
   if (nodes.length === 1) yield note('with one node, there is no failover')
-  if (nodes.length === 2) yield note('fast endpoint removal needs three nodes')
+  if (nodes.length === 2 && highAvailability) yield note('fast endpoint removal needs three nodes')
   if (nodes.length > 1 && controller?.replicas === 1)
     yield note('only one controller runs: for a standby, add --set controller.replicas=2')
 }
 
-function* checkOtherLoadBalancer({ pods, services, values }: Facts): Iterable<Finding> {
+function* checkOtherLoadBalancer({ nodes, pods, services, values }: Facts): Iterable<Finding> {
   if (values.loadBalancerClass) return
   const remedy = 'turn it off (k3s: --disable=servicelb), or set loadBalancerClass (docs/guide/class.md)'
   const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
@@ -98,7 +76,9 @@ function* checkOtherLoadBalancer({ pods, services, values }: Facts): Iterable<Fi
       status?.loadBalancer?.ingress?.length &&
       !Object.keys(annotations).some(name => name.endsWith('/ip-allocated-from-pool')),
   )
+  const server = nodes.filter(isReady).find(runsServiceLb)
   if (pod) yield error(`another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)
+  else if (server) yield error(`k3s runs its own load balancer on ${server.metadata.name}: ${remedy}`)
   else if (service)
     yield warning(
       `Service ${objectKey(service.metadata)} has an address of another load balancer, and may lose it. ` +
@@ -106,10 +86,11 @@ function* checkOtherLoadBalancer({ pods, services, values }: Facts): Iterable<Fi
     )
 }
 
-function* checkKubeProxy({ kubeProxy, configuration }: Facts): Iterable<Finding> {
-  if (kubeProxy === undefined) yield note("kube-proxy's mode is not known. In IPVS mode, it needs ipvs.strictARP: true")
+function* checkKubeProxy({ kubeProxy, configuration, dataPlane }: Facts): Iterable<Finding> {
+  if (dataPlane?.kind === 'replaced') return
+  if (kubeProxy === undefined)
+    yield note("kube-proxy's settings are not known. In IPVS mode, it needs ipvs.strictARP: true")
   if (kubeProxy?.mode !== 'ipvs') return
-  yield note('keeping connections and avoiding dead nodes do not work with kube-proxy in IPVS mode')
   if (!kubeProxy.ipvs?.strictARP && configuration.some(({ kind }) => kind === 'L2Advertisement'))
     yield error(
       'kube-proxy runs in IPVS mode without strictARP, so every node would answer ARP: ' +
@@ -118,12 +99,13 @@ function* checkKubeProxy({ kubeProxy, configuration }: Facts): Iterable<Finding>
 }
 
 /** The checks of `metallbctl validate`. */
-function* checkConfiguration({ configuration, nodes }: Facts): Iterable<Finding> {
-  if (!configuration.some(({ kind }) => kind === 'IPAddressPool'))
-    yield warning('the release has no pool: add --addresses, unless you create pools yourself')
+function* checkConfiguration({ configuration, nodes, pools }: Facts): Iterable<Finding> {
+  if (pools.length === 0 && !configuration.some(({ kind }) => kind === 'IPAddressPool'))
+    yield warning('there is no pool: add --addresses, unless you create pools yourself')
   const objects = [...configuration, ...nodes].map(object => ({ object }))
+  const namespace = configuration[0]?.metadata.namespace ?? NAMESPACE
   // These are only warnings: the values may refer to other objects in the cluster, and the chart checks with those.
-  for (const problem of check(objects, { namespace: NAMESPACE, unread: ['Secret'] }).problems)
+  for (const problem of check(objects, { namespace, unread: ['Secret'] }).problems)
     yield warning(formatWithHint(problem))
 }
 
@@ -132,17 +114,19 @@ function* checkNetwork({ nodes, values }: Facts): Iterable<Finding> {
     .flatMap(node => parseNode(node).addresses)
     .map(address => prefixOf(address, USUAL_PREFIX_LENGTH[address.family]))
   const networks = prefixes.map(prefixRange)
+  const names = [...new Set(prefixes.map(formatPrefix))].join(', ')
   for (const entry of values.addresses ?? []) {
     const parsed = parseAddressEntry(entry)
-    if ('error' in parsed) yield error(`addresses: ${parsed.error}`)
-    else if (!networks.some(network => overlap(network, parsed.range)))
+    if ('error' in parsed) {
+      yield error(`addresses: ${parsed.error}`)
+      continue
+    }
+    const { family, first, last } = parsed.range
+    const outside = [first, last].filter(value => !networks.some(network => rangeContains(network, { family, value })))
+    if (outside.length > 0)
       yield warning(
-        `${entry} seems to be outside the nodes' network (${[...new Set(prefixes.map(formatPrefix))].join(', ')}). ` +
+        `${entry} seems to ${outside.length === 1 ? 'reach' : 'be'} outside the nodes' network (${names}). ` +
           'Layer 2 works only within that network.',
       )
   }
-}
-
-function overlap(one: Range, other: Range): boolean {
-  return one.family === other.family && one.first <= other.last && other.first <= one.last
 }

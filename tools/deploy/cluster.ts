@@ -1,9 +1,19 @@
-/** The cluster that was current at the start. Every command names it, because the user may switch during the build. */
+/** The cluster that the user confirms, and MetalLB's place in it. */
 import { parse } from 'yaml'
-import type { NodeResource, PodResource, ServiceResource } from '../../src/api/index.ts'
+import {
+  type DaemonSetResource,
+  type DeploymentResource,
+  ipAddressPools,
+  type NodeResource,
+  type PodResource,
+  parseNode,
+  type ServiceResource,
+} from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
 import type { ListOptions } from '../../src/ports/index.ts'
-import { type ExecOptions, exec } from './programs.ts'
+import { ARCHITECTURES } from '../image/layers.ts'
+import type { Kubeconfig } from './kubeconfig.ts'
+import { type ExecOptions, exec, shellLine } from './programs.ts'
 
 export const NAMESPACE = 'metallb-system'
 
@@ -11,44 +21,69 @@ export type Node = NodeResource & {
   status: { nodeInfo: { architecture: string; osImage: string; containerRuntimeVersion: string } }
 }
 
+export interface Workload extends KubeObject {
+  metadata: KubeObject['metadata'] & { managedFields?: { manager?: string }[] }
+  spec: DeploymentResource['spec'] & DaemonSetResource['spec']
+}
+
 export interface ClusterState {
   /** Only those with Linux. */
   readonly nodes: readonly Node[]
   readonly pods: readonly PodResource[]
   readonly services: readonly ServiceResource[]
+  readonly workloads: readonly Workload[]
+  readonly pools: readonly KubeObject[]
   /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
   readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
 }
 
+/** Each program's names for the same flags. */
+const PROGRAMS = {
+  kubectl: { argv: ['kubectl'], context: '--context', namespace: '--namespace' },
+  helm: { argv: ['helm'], context: '--kube-context', namespace: '--namespace' },
+  metallbctl: { argv: ['node', 'bin/metallbctl.js'], context: '--context', namespace: '--metallb-namespace' },
+}
+type Program = keyof typeof PROGRAMS
+
 export class Cluster {
-  readonly context: string
-  readonly server: string
+  readonly namespace: string
+  readonly release: string
+  readonly #kubeconfig: Kubeconfig
 
-  static async current(): Promise<Cluster> {
-    const config = await exec(['kubectl', 'config', 'view', '--minify', '--output=json']).catch(error => {
-      throw new Error(`kubectl has no current cluster. Set KUBECONFIG, or choose a context.\n${error.message}`)
-    })
-    const { contexts, clusters } = JSON.parse(config)
-    return new Cluster(contexts[0].name, clusters[0].cluster.server)
-  }
-
-  private constructor(context: string, server: string) {
-    this.context = context
-    this.server = server
+  constructor(kubeconfig: Kubeconfig, namespace = NAMESPACE, release = 'metallb') {
+    this.#kubeconfig = kubeconfig
+    this.namespace = namespace
+    this.release = release
   }
 
   kubectl(args: readonly string[], options?: ExecOptions): Promise<string> {
-    return exec(['kubectl', '--context', this.context, '--namespace', NAMESPACE, ...args], options)
+    // These flags come first, because the arguments may name another namespace, or end with a command for a Pod.
+    return exec(['kubectl', ...this.#flagsOf('kubectl'), ...args], options)
   }
 
-  helmCommand(args: readonly string[]): string[] {
-    return ['helm', ...args, '--kube-context', this.context, '--namespace', NAMESPACE]
+  helm(args: readonly string[], options?: ExecOptions): Promise<string> {
+    return exec(['helm', ...args, ...this.#flagsOf('helm')], options)
+  }
+
+  metallbctl(...args: string[]): Promise<string> {
+    return exec([...PROGRAMS.metallbctl.argv, ...args, ...this.#flagsOf('metallbctl')])
+  }
+
+  #flagsOf(program: Program): string[] {
+    return ['--kubeconfig', this.#kubeconfig.copy, PROGRAMS[program].namespace, this.namespace]
+  }
+
+  /** A command for the user to type in the checkout, when the copy of the kubeconfig is gone. */
+  lineOf(program: Program, args: readonly string[]): string {
+    const { context, origin } = this.#kubeconfig
+    const names = PROGRAMS[program]
+    const line = shellLine([...names.argv, ...args, names.context, context, names.namespace, this.namespace])
+    return origin === undefined ? line : `KUBECONFIG=${shellLine([origin])} ${line}`
   }
 
   /** It leaves out the users' Services: one without Pods is no failure of the installation. */
   status(...flags: string[]): Promise<string> {
-    const scope = ['--context', this.context, '--selector', 'app.kubernetes.io/name=metallb']
-    return exec([process.execPath, 'bin/metallbctl.js', 'status', ...scope, ...flags])
+    return this.metallbctl('status', '--selector', 'app.kubernetes.io/name=metallb', ...flags)
   }
 
   async apply(object: object): Promise<void> {
@@ -57,13 +92,31 @@ export class Cluster {
   }
 
   async read(): Promise<ClusterState> {
-    const [nodes, pods, services, [proxy]] = await Promise.all([
-      this.#list<Node>('nodes', '--selector=kubernetes.io/os!=windows'),
+    const [nodes, pods, services, workloads, pools, [proxy]] = await Promise.all([
+      this.#nodes(),
       this.#list<PodResource>('pods', '--all-namespaces'),
       this.#list<ServiceResource>('services', '--all-namespaces'),
+      this.#list<Workload>('deployments,daemonsets', '--all-namespaces', '--show-managed-fields'),
+      this.list(ipAddressPools),
       this.#list<ConfigMap>('configmaps', '--namespace=kube-system', '--field-selector=metadata.name=kube-proxy'),
     ])
-    return { nodes, pods, services, kubeProxy: parse(proxy?.data?.['config.conf'] ?? '') ?? undefined }
+    return {
+      nodes,
+      pods,
+      services,
+      workloads,
+      pools,
+      kubeProxy: parse(proxy?.data?.['config.conf'] ?? '') ?? undefined,
+    }
+  }
+
+  /** The names of the nodes that are not ready now. */
+  async downNodes(): Promise<string[]> {
+    return (await this.#nodes()).filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
+  }
+
+  #nodes(): Promise<Node[]> {
+    return this.#list<Node>('nodes', '--selector=kubernetes.io/os!=windows')
   }
 
   /** As the Job sees them. Before the first installation, MetalLB's kinds have no CRD and so no objects. */
@@ -90,4 +143,9 @@ interface ConfigMap extends KubeObject {
 }
 
 export const architectureOf = (node: Node): string => node.status.nodeInfo.architecture
-export const architecturesOf = (nodes: readonly Node[]): string[] => [...new Set(nodes.map(architectureOf))].sort()
+export const isReady = (node: Node): boolean => parseNode(node).ready === true
+
+/** Nodes that are off count too, because the images' tag depends on the architectures. */
+export function architecturesOf(nodes: readonly Node[]): string[] {
+  return [...new Set(nodes.map(architectureOf))].filter(name => name in ARCHITECTURES).sort()
+}

@@ -1,9 +1,8 @@
-/** The plan as the user sees it before the question. Objects and privileges are read from the rendered chart. */
-import { formatEdit } from '../../src/control/configure/index.ts'
+/** The plan as the user sees it before the question. Objects and privileges are read from what will be applied. */
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
-import { architecturesOf, NAMESPACE } from './cluster.ts'
-import { RELEASE } from './helm.ts'
-import { IMPORT_IMAGE } from './import.ts'
+import type { Change } from './change.ts'
+import { architecturesOf, isReady } from './cluster.ts'
+import type { Options } from './options.ts'
 import type { Plan } from './plan.ts'
 import { PULL_SECRET } from './pull-secret.ts'
 
@@ -19,27 +18,33 @@ interface Rendered extends KubeObject {
 
 const READ_VERBS = ['get', 'list', 'watch']
 
-export function describePlan(plan: Plan): string {
-  const { registry, nodes } = plan
+export function describePlan(plan: Plan, { importImage }: Options): string {
+  const { cluster, registry, nodes, change } = plan
+  const ready = nodes.filter(isReady)
   const lines = ['This will:']
   if (plan.needsBuild) lines.push(`- build the images for ${architecturesOf(nodes).join(' and ')}`)
-  lines.push(`- create the namespace ${NAMESPACE} if it is missing, and label it to admit privileged Pods`)
+  if (plan.needsNamespace)
+    lines.push(`- create the namespace ${cluster.namespace} if it is missing, and label it to admit privileged Pods`)
   if (registry === undefined)
     lines.push(
-      `- import the images into ${nodes.map(({ metadata }) => metadata.name).join(', ')}`,
-      `    by a temporary Pod of ${IMPORT_IMAGE}, with root's access to the node's files and containerd`,
+      `- import the images into ${ready.map(({ metadata }) => metadata.name).join(', ')}`,
+      `    by a temporary Pod of ${importImage}, with root's access to the node's files and containerd`,
     )
   else lines.push(`- push the images to ${registry}`)
   if (plan.pullSecret) lines.push(`- store your login for that registry in the Secret ${PULL_SECRET}`)
-  lines.push(
-    `- ${plan.installedTag ? 'upgrade' : 'install'} the Helm release ${RELEASE}, with CRDs, a webhook, Roles and`,
-  )
-  for (const object of plan.objects as Rendered[]) {
+  if (change) lines.push(...describeChange(change, cluster.namespace))
+  if (change && ready.length < nodes.length)
+    lines.push("- force the deletion of MetalLB's Pods on nodes that are not ready, if the rollout waits")
+  return lines.join('\n')
+}
+
+function describeChange({ verb, target, objects, edits }: Change, namespace: string): string[] {
+  const lines = [`- ${verb} ${target} in ${namespace}, with CRDs, a webhook, Roles and`]
+  for (const object of objects as Rendered[]) {
     if (object.spec?.template) lines.push(lineOf(object, podPrivileges(object.spec.template.spec)))
     if (object.kind === 'ClusterRole') lines.push(lineOf(object, [permissions(object)]))
   }
-  for (const edit of plan.decision.edits) lines.push(`- ${formatEdit(edit)}`)
-  return lines.join('\n')
+  return [...lines, ...edits.map(edit => `- ${edit}`)]
 }
 
 function lineOf({ kind, metadata }: Rendered, details: readonly string[]): string {

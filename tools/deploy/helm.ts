@@ -1,10 +1,9 @@
 /** The Helm release and its values. */
 import { parse, parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
-import { type Cluster, NAMESPACE } from './cluster.ts'
+import type { Cluster } from './cluster.ts'
 import { exec } from './programs.ts'
 
-export const RELEASE = 'metallb'
 const CHART = 'deploy/helm/metallb'
 
 /** The values that this command reads, without the chart's defaults. */
@@ -13,8 +12,8 @@ export interface Values {
   readonly highAvailability?: boolean
   readonly loadBalancerClass?: string
   readonly imagePullSecrets?: readonly { name: string }[]
-  readonly frrk8s?: { enabled?: boolean }
-  readonly speaker?: { ignoreExcludeLB?: boolean }
+  readonly frrk8s?: { enabled?: boolean; external?: boolean }
+  readonly speaker?: { ignoreExcludeLB?: boolean; frr?: { enabled?: boolean }; flags?: Record<string, unknown> }
   readonly controller?: {
     replicas?: number
     tolerations?: readonly object[]
@@ -23,7 +22,8 @@ export interface Values {
 }
 
 export async function mergeValues(installed: Values, args: readonly string[]): Promise<Values> {
-  return parse(await template('tools/deploy/print-values', installed, args)).values
+  const argv = ['helm', 'template', 'tools/deploy/print-values', '--values', '-', ...args]
+  return parse(await exec(argv, { input: JSON.stringify(installed) })).values
 }
 
 /** The chart sees the cluster, as it does in the upgrade. Rejects if it refuses a value. */
@@ -32,26 +32,29 @@ export async function renderChart(
   installed: Values | undefined,
   args: readonly string[],
 ): Promise<KubeObject[]> {
-  const flags = ['--dry-run=server', '--kube-context', cluster.context, `--is-upgrade=${installed !== undefined}`]
-  const text = await template(CHART, installed ?? {}, [...flags, ...args])
+  const flags = ['--dry-run=server', `--is-upgrade=${installed !== undefined}`, '--values', '-']
+  const input = JSON.stringify(installed ?? {})
+  const text = await cluster.helm(['template', cluster.release, CHART, ...flags, ...args], { input })
   return parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
 }
 
-function template(chart: string, values: Values, args: readonly string[]): Promise<string> {
-  const argv = ['helm', 'template', RELEASE, chart, '--namespace', NAMESPACE, '--values', '-', ...args]
-  return exec(argv, { input: JSON.stringify(values) })
+interface Defaults {
+  readonly highAvailability: boolean
+  readonly bgpMode: string
 }
 
 /** Each is left out if the user has that value, because `--set` would override files and the installed values. */
-export function defaultArgs(values: Values, nodeCount: number): string[] {
+export function defaultArgs(values: Values, { highAvailability, bgpMode }: Defaults, nodeCount: number): string[] {
   const args: string[] = []
-  if (values.highAvailability === undefined) args.push('--set', 'highAvailability=true')
-  if (values.frrk8s?.enabled === undefined) args.push('--set', 'frrk8s.enabled=false')
+  if (values.highAvailability === undefined) args.push('--set', `highAvailability=${highAvailability}`)
+  if (values.frrk8s?.enabled === undefined)
+    args.push('--set', `frrk8s.enabled=${bgpMode === 'frr-k8s' && !values.frrk8s?.external}`)
+  if (values.speaker?.frr?.enabled === undefined && bgpMode === 'frr') args.push('--set', 'speaker.frr.enabled=true')
   // The disruption budget of two replicas would block a drain of the only node.
   if (values.controller?.replicas === undefined && nodeCount === 1) args.push('--set', 'controller.replicas=1')
   return args
 }
 
-export function upgradeCommand(cluster: Cluster, args: readonly string[]): string[] {
-  return [...cluster.helmCommand(['upgrade', '--install', RELEASE, CHART]), '--reset-then-reuse-values', ...args]
+export function upgradeArgs({ release }: Cluster, args: readonly string[]): string[] {
+  return ['upgrade', '--install', release, CHART, '--reset-then-reuse-values', ...args]
 }

@@ -1,9 +1,8 @@
 /** Reads the release that the cluster has from Helm's history. */
 import { VERSION } from '../manifests/version.ts'
 import type { Cluster } from './cluster.ts'
-import { RELEASE, type Values } from './helm.ts'
+import type { Values } from './helm.ts'
 import { type DeployedImages, deployedImages } from './images.ts'
-import { exec, shellLine } from './programs.ts'
 
 interface Revision {
   readonly revision: number
@@ -13,6 +12,7 @@ interface Revision {
 }
 
 export interface Installed {
+  readonly revision: number
   /** The values that an upgrade would reuse. */
   readonly values: Values
   /** Those of this command's last run. Undefined if the release is not its own. */
@@ -23,8 +23,9 @@ export interface Installed {
 
 /** Undefined if there is no release. */
 export async function installedRelease(cluster: Cluster): Promise<Installed | undefined> {
-  const query = async (...args: string[]) => JSON.parse(await exec(cluster.helmCommand([...args, '--output=json'])))
-  const history: Revision[] = await query('history', RELEASE).catch(error => {
+  const { release } = cluster
+  const query = async (...args: string[]) => JSON.parse(await cluster.helm([...args, '--output=json']))
+  const history: Revision[] = await query('history', release).catch(error => {
     if (!error.message.includes('release: not found')) throw error
     return []
   })
@@ -32,12 +33,19 @@ export async function installedRelease(cluster: Cluster): Promise<Installed | un
   if (last === undefined || last.status === 'uninstalled') return undefined
   const deployed = history.findLast(({ status }) => status === 'deployed')
   if (last.status.startsWith('pending')) {
-    const remedy = deployed ? ['rollback', RELEASE, String(deployed.revision)] : ['uninstall', RELEASE]
-    const line = shellLine(cluster.helmCommand(remedy))
+    const remedy = deployed ? ['rollback', release, String(deployed.revision)] : ['uninstall', release]
+    const line = cluster.lineOf('helm', remedy)
     throw new Error(`the release is locked (${last.status}). If no other Helm is running, first run: ${line}`)
   }
-  const valuesOf = async (revision: number) => (await query('get', 'values', RELEASE, `--revision=${revision}`)) ?? {}
-  return releaseAt(deployed ?? last, history, valuesOf)
+  const valuesOf = async (revision: number) => (await query('get', 'values', release, `--revision=${revision}`)) ?? {}
+  const current = deployed ?? last
+  return { ...(await releaseAt(current, history, valuesOf)), revision: current.revision }
+}
+
+/** Our chart would then ignore the values, and Helm would delete the parent's other objects. */
+export async function isSubchart(cluster: Pick<Cluster, 'helm' | 'release'>): Promise<boolean> {
+  const manifest = await cluster.helm(['get', 'manifest', cluster.release])
+  return /^# Source: [^/]+\/charts\/(?!crds\/|frr-k8s\/)/m.test(manifest)
 }
 
 /** The release stays this command's own until the user gives it other images, or a chart of another origin. */
@@ -45,7 +53,7 @@ export async function releaseAt(
   current: Revision,
   history: readonly Revision[],
   valuesOf: (revision: number) => Promise<Values>,
-): Promise<Installed> {
+): Promise<Omit<Installed, 'revision'>> {
   const values = await valuesOf(current.revision)
   if (values.controller?.image?.repository) return { values, images: deployedImages(values) }
   for (const { revision, chart } of history.toReversed()) {

@@ -1,41 +1,77 @@
 /** `npm run deploy`: checks the cluster, asks, and then runs the image build, Helm and `metallbctl status --wait`. */
 import { createInterface } from 'node:readline/promises'
 import { step } from '../step.ts'
-import { Cluster } from './cluster.ts'
+import { isReady } from './cluster.ts'
 import { describePlan } from './describe.ts'
-import { contentTag } from './images.ts'
-import { helmCommand, install } from './install.ts'
+import { contentTag, type DeployedImages, IMAGES } from './images.ts'
+import { referenceOf } from './import.ts'
+import { applyChange, deliverImages } from './install.ts'
+import { resolveKubeconfig } from './kubeconfig.ts'
 import { type Options, parseOptions, USAGE } from './options.ts'
-import { makePlan } from './plan.ts'
-import { interruption, requireProgram, shellLine } from './programs.ts'
+import { makePlan, type Plan } from './plan.ts'
+import { interruption, requireProgram } from './programs.ts'
 
 async function deploy(options: Options, made: string[]): Promise<void> {
-  await Promise.all([requireProgram('kubectl'), requireProgram('helm')])
-  const cluster = await Cluster.current()
-  console.log(`Context: ${cluster.context} (${cluster.server})`)
-  const plan = await step('checking the cluster', () => makePlan(cluster, options))
-  const canServe = plan.findings.every(({ severity }) => severity !== 'error')
-  if (canServe) console.log(`\n${describePlan(plan)}\n`)
-  for (const { severity, message } of plan.findings) console.log(`${severity}: ${message}`)
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(signal, () => interruption.abort(new Error('interrupted')))
+  await requireProgram('kubectl')
+  const kubeconfig = await resolveKubeconfig(options)
+  console.log(`Context: ${kubeconfig.context} (${kubeconfig.server})`)
+  const plan = await step('checking the cluster', () => makePlan(kubeconfig, options))
+  const { change, findings, registry } = plan
+  const canServe = findings.every(({ severity }) => severity !== 'error')
+  if (canServe) console.log(`\n${describePlan(plan, options)}\n`)
+  for (const { severity, message } of findings) console.log(`${severity}: ${message}`)
   if (!canServe) throw new Error('MetalLB would not work in this cluster')
 
   if (options.isDryRun) {
-    const helm = helmCommand(cluster, plan, plan.needsBuild ? 'TAG' : contentTag())
-    console.log(`\nThis dry run has changed nothing. The Helm command would be:\n  ${shellLine(helm)}`)
+    console.log('\nThis dry run has changed nothing.')
+    const line = change?.commandLine?.({ registry, tag: plan.needsBuild ? 'TAG' : contentTag() })
+    if (line) printList('The Helm command would be:', [line])
     return
   }
-  if (!options.isConfirmed) await confirm(`\nDeploy to ${cluster.context}?`)
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
-    process.on(signal, () => interruption.abort(new Error('interrupted')))
-  await install(cluster, plan, options, made)
-  console.log('MetalLB is running. docs/guide/first-steps.md goes on to a Service that answers.')
-  if (plan.registry === undefined) console.log('A node that joins later has no images: run this command again then.')
+  if (!options.isConfirmed) await confirm(`\nDeploy to ${kubeconfig.context}?`)
+  const images = await deliverImages(plan, options, made)
+  if (change === undefined) return printImages(plan, images)
+  made.push(change.target)
+  try {
+    await applyChange(plan, change, images)
+    printNextSteps(plan)
+  } finally {
+    if (change.undo.length > 0) printList('To undo the switch:', change.undo)
+  }
+}
+
+function printList(title: string, lines: readonly string[]): void {
+  console.log([title, ...lines].join('\n  '))
+}
+
+function printImages({ installedTag }: Plan, images: DeployedImages): void {
+  const references = IMAGES.map(name => referenceOf(name, images))
+  printList('\nThe images are:', references)
+  if (installedTag !== undefined && installedTag !== images.tag)
+    console.log(
+      `warning: MetalLB runs with the tag ${installedTag}, so these images do not help a node that lacks that one. ` +
+        'Upgrade to them: run this without --images-only, or change the tag in Git.',
+    )
+}
+
+function printNextSteps({ cluster, nodes, registry, change }: Plan): void {
+  const skipped = nodes.filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
+  console.log(skipped.length > 0 ? `MetalLB is running, except on ${skipped.join(', ')}.` : 'MetalLB is running.')
+  if (change?.verb === 'install')
+    console.log('docs/guide/first-steps.md#3-a-service goes on to a Service that answers.')
+  printList('To check it and your Services with metallbctl:', [cluster.lineOf('metallbctl', ['status'])])
+  if (registry === undefined)
+    console.log('A node that is new or was skipped has no images. For it, run: npm run deploy -- --images-only')
 }
 
 async function confirm(question: string): Promise<void> {
   if (!process.stdin.isTTY) throw new Error('there is no terminal to ask on: add --yes')
   const terminal = createInterface(process.stdin, process.stdout)
-  const answer = await terminal.question(`${question} [y/N] `).finally(() => terminal.close())
+  const answer = await terminal
+    .question(`${question} [y/N] `, { signal: interruption.signal })
+    .finally(() => terminal.close())
   if (!/^y(es)?$/i.test(answer.trim())) throw new Error('cancelled')
 }
 
@@ -43,7 +79,7 @@ function afterFailure(made: readonly string[]): string {
   if (made.length === 0) return 'Nothing in the cluster was changed.'
   return `These exist now, and the last one may be incomplete:
 ${made.map(what => `- ${what}`).join('\n')}
-To go on, run the command again. To remove MetalLB, see docs/guide/install.md#remove-and-install-again.`
+To go on, run the command again. docs/guide/install.md says how to switch back, or to remove MetalLB.`
 }
 
 async function main(args: string[]): Promise<number> {
@@ -55,7 +91,8 @@ async function main(args: string[]): Promise<number> {
   const made: string[] = []
   try {
     // npm takes the flags before `--` for its own, and would run this without them.
-    if (process.env.npm_config_dry_run) throw new Error('write -- before --dry-run')
+    for (const flag of ['dry-run', 'images-only', 'context', 'kubeconfig'])
+      if (process.env[`npm_config_${flag.replace('-', '_')}`]) throw new Error(`write -- before --${flag}`)
     options = parseOptions(args, process.env.INIT_CWD ?? process.cwd())
     await deploy(options, made)
     return 0

@@ -1,70 +1,89 @@
 /** Reads the cluster and decides what to do. Nothing here changes it. */
-
-import { type Decision, warningsOf } from '../../src/control/configure/index.ts'
-import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { areImagesCurrent } from '../image/built.ts'
 import { findEngine } from '../image/container.ts'
 import { hostOf, Registry } from '../release/registry.ts'
-import { checkCluster, checkRelease, type Facts, type Finding, refuseOtherInstallation, warning } from './checks.ts'
-import { architecturesOf, type Cluster } from './cluster.ts'
-import { entriesOf, previewJob } from './configuration.ts'
-import { defaultArgs, mergeValues, renderChart } from './helm.ts'
-import { imageArgs } from './images.ts'
-import { installedRelease } from './installed.ts'
+import type { Change, Situation } from './change.ts'
+import { checkNodes, type Finding, warning } from './checks.ts'
+import { architecturesOf, Cluster, type Node } from './cluster.ts'
+import { helmChange } from './helm-change.ts'
+import type { Kubeconfig } from './kubeconfig.ts'
+import { manifestChange } from './manifest-change.ts'
 import type { Options } from './options.ts'
 import { requireProgram } from './programs.ts'
-import { pullSecretArgs, pullSecretFor } from './pull-secret.ts'
+import { pullSecretFor } from './pull-secret.ts'
+import { checkRollout } from './rollout.ts'
+import { findRunning, isWorkload, managerOf } from './running.ts'
+import { leftAlone, validateLive } from './switch.ts'
 
-export interface Plan extends Facts {
+export interface Plan {
+  readonly cluster: Cluster
+  readonly nodes: readonly Node[]
   readonly findings: readonly Finding[]
-  /** Undefined in a new installation. */
+  readonly registry: string | undefined
+  /** Undefined unless MetalLB runs with images of this command. */
   readonly installedTag: string | undefined
   readonly needsBuild: boolean
+  readonly needsNamespace: boolean
   readonly pullSecret: object | undefined
-  /** Helm's arguments for all values but the images, whose tag is known only after the build. */
-  readonly valueArgs: readonly string[]
-  /** What the chart renders. */
-  readonly objects: readonly KubeObject[]
-  /** What the chart's Job will do. */
-  readonly decision: Decision
+  /** Undefined with --images-only. */
+  readonly change: Change | undefined
 }
 
-export async function makePlan(cluster: Cluster, options: Options): Promise<Plan> {
-  const state = await cluster.read()
-  if (state.nodes.length === 0) throw new Error('the cluster has no Linux node')
-  const installed = await installedRelease(cluster)
-  refuseOtherInstallation(state, installed)
-  const deployed = installed?.images
-  const registry = options.registry ?? deployed?.registry
+export async function makePlan(kubeconfig: Kubeconfig, options: Options): Promise<Plan> {
+  const state = await new Cluster(kubeconfig).read()
+  const { nodes } = state
+  const running = findRunning(state.workloads)
+  const cluster = new Cluster(kubeconfig, running?.namespace, running?.release)
+  const change = options.isImagesOnly ? undefined : await chooseChange({ cluster, state, running, options })
+  const installed = change?.installedImages ?? running?.images
+  const registry = options.registry ?? installed?.registry
   if (registry === undefined && options.wantsPullSecret) throw new Error('--pull-secret needs --registry')
 
-  const values = await mergeValues(installed?.values ?? {}, options.valueArgs)
-  const valueArgs = [
-    ...defaultArgs(values, state.nodes.length),
-    ...options.valueArgs,
-    ...(options.wantsPullSecret ? pullSecretArgs(values) : []),
-  ]
-  const objects = await renderChart(cluster, installed?.values, [...valueArgs, ...imageArgs({ registry, tag: 'TAG' })])
-  const decision = await previewJob(cluster, objects)
-  const facts = { ...state, values, registry, configuration: entriesOf(objects).wanted }
   const findings = [
-    ...checkCluster(facts),
-    ...(await checkRegistry(facts, options)),
-    ...checkRelease(installed),
-    ...warningsOf(decision).map(warning),
+    ...checkNodes(nodes, registry),
+    ...checkRollout(change?.objects ?? [], nodes),
+    ...(change?.findings ?? []),
+    ...(await checkRegistry(registry, change, options)),
   ]
+  if (running && change?.verb === 'take over') findings.push(await validateLive(cluster, running.bgpMode))
   const pullSecret = registry && options.wantsPullSecret ? await pullSecretFor(hostOf(registry)) : undefined
+  const onlyPushes = change === undefined && registry !== undefined && pullSecret === undefined
+  const needsNamespace = running === undefined && !onlyPushes
 
-  const needsBuild = !(await areImagesCurrent(architecturesOf(state.nodes)))
-  if (needsBuild) await findEngine() // rejects if this machine cannot build
-  return { ...facts, findings, installedTag: deployed?.tag, needsBuild, pullSecret, valueArgs, objects, decision }
+  const architectures = architecturesOf(nodes)
+  if (architectures.length === 0) throw new Error('the cluster has no Linux node with amd64 or arm64')
+  const needsBuild = !(await areImagesCurrent(architectures))
+  if (needsBuild) await findEngine(architectures) // rejects if this machine cannot build
+  const installedTag = installed?.tag
+  return { cluster, nodes, findings, registry, installedTag, needsBuild, needsNamespace, pullSecret, change }
 }
 
-async function checkRegistry({ registry, values }: Facts, { isPlainHttp, wantsPullSecret }: Options) {
+async function chooseChange(situation: Situation): Promise<Change> {
+  const { cluster, running, options } = situation
+  if (running) {
+    const manager = await managerOf(running, cluster)
+    if (manager) throw leftAlone(`${manager} manages MetalLB`, running, options.registry ?? running.images?.registry)
+    if (running.release === undefined) return manifestChange(situation, running)
+  } else if (options.wantsSwitch) throw new Error('--switch finds no MetalLB in this cluster')
+  await requireProgram('helm')
+  return helmChange(situation)
+}
+
+async function checkRegistry(registry: string | undefined, change: Change | undefined, options: Options) {
   if (registry === undefined) return []
   await requireProgram('skopeo')
-  const target = new Registry({ registry, isPlainHttp }, 'latest')
+  const target = new Registry({ registry, isPlainHttp: options.isPlainHttp }, 'latest')
   await target.checkLogin()
-  if (wantsPullSecret || values.imagePullSecrets?.length || !(await target.needsLogin())) return []
+  if (options.wantsPullSecret)
+    return [
+      warning(
+        `your login can push to ${hostOf(registry)}, and the controller and every speaker can read it in the Secret. ` +
+          'A Secret of your own in imagePullSecrets, with a login that can only pull, is safer',
+      ),
+    ]
+  const lacksSecret = change?.objects
+    .filter(isWorkload)
+    .every(({ spec }) => !spec.template.spec.imagePullSecrets?.length)
+  if (!lacksSecret || !(await target.needsLogin())) return []
   return [warning(`${registry} wants a login: add --pull-secret, unless the nodes have their own`)]
 }

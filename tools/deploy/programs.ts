@@ -1,7 +1,7 @@
 /** Runs kubectl, Helm and the build, so that an interruption stops them and still leaves time to clean up. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { buffer } from 'node:stream/consumers'
+import { text } from 'node:stream/consumers'
 
 export const interruption = new AbortController()
 
@@ -9,22 +9,38 @@ export interface ExecOptions {
   readonly input?: string | Buffer
   /** It also runs after an interruption, and a second Ctrl-C does not reach it. */
   readonly isCleanup?: boolean
+  /** It gets this process's input and error output, so that it can prompt. */
+  readonly usesTerminal?: boolean
+  /** Stops it, as an interruption does. */
+  readonly signal?: AbortSignal
 }
 
 /** Returns the standard output. Rejects with the program's own message. */
-export async function exec([program = '', ...args]: readonly string[], options: ExecOptions = {}): Promise<string> {
-  const signal = options.isCleanup ? undefined : interruption.signal
+export async function exec(argv: readonly string[], options?: ExecOptions): Promise<string> {
+  return (await outputsOf(argv, options)).stdout
+}
+
+export async function outputsOf([program = '', ...args]: readonly string[], options: ExecOptions = {}) {
+  const signals = [interruption.signal, ...(options.signal ? [options.signal] : [])]
+  const signal = options.isCleanup ? undefined : AbortSignal.any(signals)
   signal?.throwIfAborted()
-  const child = spawn(program, args, { detached: options.isCleanup })
+  // Variables such as HELM_KUBEAPISERVER would lead Helm to another cluster than the kubeconfig's.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_KUBE')))
+  const stream = options.usesTerminal ? 'inherit' : 'pipe'
+  const child = spawn(program, args, { env, detached: options.isCleanup, stdio: [stream, 'pipe', stream] })
   // The option `signal` of spawn would not wait for the end, and Helm needs that time to unlock its release.
   const stop = () => child.kill()
   signal?.addEventListener('abort', stop)
-  child.stdin.on('error', () => {}).end(options.input) // the program may end without reading all input
-  const [stdout, stderr, [code]] = await Promise.all([buffer(child.stdout), buffer(child.stderr), once(child, 'close')])
+  child.stdin?.on('error', () => {}).end(options.input) // the program may end without reading all input
+  const [stdout, stderr, [code]] = await Promise.all([
+    text(child.stdout!),
+    child.stderr ? text(child.stderr) : '',
+    once(child, 'close'),
+  ])
   signal?.removeEventListener('abort', stop)
   signal?.throwIfAborted()
-  if (code !== 0) throw new Error(`${stdout}${stderr}`.trim() || `${program} failed without a message`)
-  return String(stdout)
+  if (code !== 0) throw new Error(`${stdout}${stderr}`.trim() || `${program} has failed`)
+  return { stdout, stderr }
 }
 
 const PROGRAMS = {

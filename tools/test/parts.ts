@@ -68,6 +68,8 @@ const TABLE: readonly Row[] = [
   ['cluster/files', 'release', 3.9, 'cluster --cluster files'],
   ['cluster/deploy', 'release', 2.4, 'cluster --cluster deploy'],
   ['cluster/deploy-one', 'release', 1.5, 'cluster --cluster deploy-one'],
+  ['cluster/deploy-switch', 'release', 3.5, 'cluster --cluster deploy-switch'],
+  ['cluster/deploy-off', 'release', 3.8, 'cluster --cluster deploy-off'],
   ['cluster/oldest', 'release', 3.8, 'cluster --cluster oldest'],
   ['cluster/oldest-deploy', 'release', 3.6, 'cluster --cluster oldest-deploy'],
   ['cluster/quiet', 'release', 15.9, 'cluster --cluster quiet'],

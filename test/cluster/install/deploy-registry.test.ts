@@ -44,6 +44,14 @@ describe('npm run deploy with a registry', () => {
     assert.deepEqual(await globalObjects(), [])
   })
 
+  test('--images-only pushes and installs nothing, and --pull-secret warns before the question', async t => {
+    storeLogin(LOGIN)
+    const output = await mustDeploy(t, '--images-only', '--registry', `${HOST}/lb`, '--plain-http')
+    assert.match(output, /The images are:\n {2}127.0.0.1:5000\/lb\/controller:/)
+    assert.match((await deploy(...ARGS)).stdout, /warning: your login can push/)
+    assert.deepEqual(await globalObjects(), [])
+  })
+
   test('after Ctrl-C during Helm, the next run remembers registry and addresses, and a Service answers', async t => {
     storeLogin(LOGIN)
     const message = await interruptDeploy(ARGS, () => kubectl('get', 'deployments', '--output=name'))

@@ -1,12 +1,24 @@
 /** From a new cluster to a protected address with one command, and without a registry. */
 import assert from 'node:assert/strict'
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
-import { SERVICE_RANGE } from '../../../src/lab/index.ts'
 import { IMPORT_SELECTOR } from '../../../tools/deploy/import.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
-import { addressesOf, apply, client, globalObjects, kubectl, owner, reach } from '../../framework/kubernetes/cluster.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  dir,
+  globalObjects,
+  kubectl,
+  owner,
+  reach,
+  shell,
+} from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
+import { commandsOf } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
@@ -23,7 +35,14 @@ import {
   removeAsGuideSays,
 } from './deploy-command.ts'
 
-const ADDRESSES = ['--addresses', SERVICE_RANGE]
+const FIRST_STEPS = 'docs/guide/first-steps.md'
+/** The arguments of the README's command, in the cluster's network. */
+const ADDRESSES = readFileSync('README.md', 'utf8')
+  .replaceAll('\\\n', '')
+  .match(/(?<=^npm run deploy -- )--addresses[^#\n]*/m)![0]
+  .replaceAll('192.168.1.', '192.168.10.')
+  .trim()
+  .split(/ +/)
 /** With a dead Pod in use, so many connections in a row do not succeed. */
 const QUIET_MS = 4000
 
@@ -38,6 +57,20 @@ describe('npm run deploy', () => {
     assert.match(stdout, /^Context: .*host network, NET_ADMIN.*helm upgrade --install/s)
     assert.match((await deploy(...ADDRESSES)).stderr, /add --yes/)
     assert.deepEqual(await globalObjects(), [])
+  })
+
+  test('with the settings of IPVS, the plan has no node agent', async t => {
+    const configMap = ['configmap', 'kube-proxy', '--namespace=kube-system']
+    await kubectl('create', ...configMap, '--from-literal=config.conf={ mode: ipvs, ipvs: { strictARP: true } }')
+    t.after(() => kubectl('delete', ...configMap))
+    const { stdout } = await deploy(...ADDRESSES, '--dry-run')
+    assert.match(stdout, /what remains.*helm upgrade/s)
+    assert.doesNotMatch(stdout, /NET_ADMIN/)
+  })
+
+  test('ranges that overlap stop it before any change', async () => {
+    const { stderr } = await deploy('--yes', '--addresses', '192.168.10.240-250, 192.168.10.245')
+    assert.match(stderr, /overlap.*Nothing in the cluster was changed/s)
   })
 
   test('after Ctrl-C it removes its Pod, and says how to go on', async () => {
@@ -55,6 +88,15 @@ describe('npm run deploy', () => {
     const { tag } = (await releaseValues()).speaker.image
     const pinned = await images(node, 'list', '--quiet', 'labels."io.cri-containerd.pinned"==pinned,name~=metallb')
     assert.equal(pinned, `metallb.invalid/controller:${tag}\nmetallb.invalid/speaker:${tag}\n`)
+  })
+
+  test('the step of first-steps.md that follows leads to a Service that answers', async () => {
+    const [, service] = readFileSync(FIRST_STEPS, 'utf8').match(/```yaml file=web.yaml\n(.*?)```/s)!
+    writeFileSync(join(dir, 'web.yaml'), service!)
+    symlinkSync(resolve('examples'), join(dir, 'examples'))
+    const output = await shell([`cd ${dir}`, ...commandsOf(FIRST_STEPS, '3. A Service')].join('\n'))
+    assert.match(output, /client=/)
+    await shell('kubectl delete deployment web --cascade=foreground')
   })
 
   test('a Service answers, also when its node is cut off', async t => {

@@ -82,13 +82,19 @@ describe('the installation guide', () => {
     await hasRoutes(frr, route)
   })
 
-  // In their order: deploy.test.ts, image.test.ts, package.slow.test.ts and only-images.test.ts.
+  // In their order: deploy.test.ts, deploy-switch.test.ts, image.test.ts, package.slow.test.ts and only-images.test.ts.
   test('has no other section with commands, except those that other tests run', () => {
     const titles = readFileSync(GUIDE, 'utf8')
       .split('\n## ')
       .filter(section => section.includes('```sh'))
       .map(section => section.split('\n')[0])
     const others = titles.filter(title => ![...Object.keys(SECTIONS), REMOVE, RESTORE].includes(title!))
-    assert.deepEqual(others, ['Install with one command', 'Images', 'metallbctl', 'Replace only the images'])
+    assert.deepEqual(others, [
+      'Install with one command',
+      'Switch with one command',
+      'Images',
+      'metallbctl',
+      'Replace only the images',
+    ])
   })
 })

@@ -5,19 +5,25 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
-import { checkCluster, type Facts, refuseOtherInstallation } from '../../../tools/deploy/checks.ts'
+import { checkCluster, checkNodes, type Facts } from '../../../tools/deploy/checks.ts'
 import type { Node } from '../../../tools/deploy/cluster.ts'
 import { defaultArgs, type Values } from '../../../tools/deploy/helm.ts'
+import { IMAGES } from '../../../tools/deploy/images.ts'
+import { importImages } from '../../../tools/deploy/import.ts'
 import { releaseAt } from '../../../tools/deploy/installed.ts'
 import { parseOptions } from '../../../tools/deploy/options.ts'
-import { exec, shellLine } from '../../../tools/deploy/programs.ts'
+import { type ExecOptions, exec, shellLine } from '../../../tools/deploy/programs.ts'
 import { pullSecretArgs, pullSecretFor } from '../../../tools/deploy/pull-secret.ts'
+import { checkRollout } from '../../../tools/deploy/rollout.ts'
+import { LAYOUT } from '../../../tools/image/built.ts'
+import type { ImageConfig } from '../../../tools/image/dockerfile.ts'
+import { ImageLayout } from '../../../tools/image/layout.ts'
 
-function nodesWith({ labels = {}, spec = {}, info = {}, ready = 'True' }): Node[] {
+function nodesWith({ labels = {}, annotations = {}, spec = {}, info = {}, ready = 'True' }): Node[] {
   return [1, 2, 3].map(number => ({
     kind: 'Node',
     apiVersion: 'v1',
-    metadata: { name: `node${number}`, labels },
+    metadata: { name: `node${number}`, labels, annotations },
     spec,
     status: {
       addresses: [{ type: 'InternalIP', address: `192.168.1.${number}` }],
@@ -39,7 +45,8 @@ const HEALTHY: Facts = {
   pods: [],
   services: [],
   kubeProxy: { mode: '' },
-  registry: undefined,
+  workloads: [],
+  pools: [],
 }
 
 const served = (annotations = {}) => [
@@ -48,11 +55,16 @@ const served = (annotations = {}) => [
 const SERVICE_LB = [{ metadata: { name: 'svclb-traefik-1' } }]
 const EXCLUDED = nodesWith({ labels: { [EXCLUDE_LABEL]: '' } })
 const TALOS = nodesWith({ info: { osImage: 'Talos (v1.11.0)' } })
+const k3s = (args: string) => nodesWith({ annotations: { 'k3s.io/node-args': JSON.stringify(args.split(' ')) } })
+const ONE_DEAD = nodesWith({}).with(0, nodesWith({ ready: 'Unknown' })[0]!)
 const NOTHING = /^$/
 
-const CASES: Record<string, [Partial<Facts>, RegExp]> = {
+const CASES: Record<string, [Partial<Facts> & { registry?: string }, RegExp]> = {
   'a healthy cluster': [{}, NOTHING],
   "k3s' load balancer": [{ pods: SERVICE_LB }, /^error: another load balancer/],
+  'that one without a Pod': [{ nodes: k3s('server --disable traefik') }, /^error: k3s runs its own load balancer/],
+  'k3s without it': [{ nodes: k3s('server --disable traefik,servicelb --disable coredns') }, NOTHING],
+  'agents of k3s': [{ nodes: k3s('agent') }, NOTHING],
   'a class beside it': [{ pods: SERVICE_LB, values: { loadBalancerClass: 'lb' } }, NOTHING],
   'an address of another load balancer': [{ services: served() }, /^warning: Service .*web has an address/],
   'an address of MetalLB': [{ services: served({ 'metallb.io/ip-allocated-from-pool': 'lan' }) }, NOTHING],
@@ -60,33 +72,70 @@ const CASES: Record<string, [Partial<Facts>, RegExp]> = {
   'the exclude label on some': [{ nodes: EXCLUDED.with(0, HEALTHY.nodes[0]!) }, NOTHING],
   'an ignored exclude label': [{ nodes: EXCLUDED, values: { speaker: { ignoreExcludeLB: true } } }, NOTHING],
   taints: [{ nodes: nodesWith({ spec: { taints: [{ key: 'a', effect: 'NoSchedule' }] } }) }, /^error: .* taint/],
-  'a dead node': [{ nodes: nodesWith({ ready: 'Unknown' }) }, /^error: node1 is not ready/],
+  'a dead node': [{ nodes: ONE_DEAD }, /^warning: node1 is not ready, and is skipped$/],
+  'only dead nodes': [{ nodes: nodesWith({ ready: 'Unknown' }) }, /^error: no node is ready/],
   'another architecture': [{ nodes: nodesWith({ info: { architecture: 'arm' } }) }, /^error: node1 is arm,/],
   Talos: [{ nodes: TALOS }, /^error: .*add --registry/],
   'Talos with a registry': [{ nodes: TALOS, registry: 'example.com' }, NOTHING],
   'CRI-O': [{ nodes: nodesWith({ info: { containerRuntimeVersion: 'cri-o://1.34' } }) }, /^error: .*add --registry/],
   IPVS: [{ kubeProxy: { mode: 'ipvs' } }, /error: .* without strictARP/],
-  'IPVS with strict ARP': [{ kubeProxy: { mode: 'ipvs', ipvs: { strictARP: true } } }, /^note: keeping conn.*$/],
+  'IPVS with strict ARP': [{ kubeProxy: { mode: 'ipvs', ipvs: { strictARP: true } } }, NOTHING],
+  'settings of a replaced kube-proxy': [
+    { kubeProxy: { mode: 'ipvs' }, dataPlane: { kind: 'replaced', message: '' } },
+    NOTHING,
+  ],
   "a node's address": [withRange('192.168.1.3-192.168.1.9'), /^warning: .*192.168.1.3 \(node node3\)/],
   'another network': [withRange('192.168.2.1-192.168.2.9'), /^warning: .* network \(192.168.1.0\/24\)/],
+  'an end in another network': [withRange('192.168.1.240-192.168.10.250'), /^warning: .* seems to reach outside/m],
+  'a pool of the user': [{ values: {}, configuration: [], pools: [{ metadata: { name: 'lan' } }] }, NOTHING],
   'no pool': [{ values: {}, configuration: [] }, /^warning: .*add --addresses/],
 }
 
 for (const [name, [facts, expected]] of Object.entries(CASES))
   test(`the checks before a deployment: ${name}`, () => {
-    const findings = checkCluster({ ...HEALTHY, ...facts })
+    const all = { ...HEALTHY, ...facts }
+    const findings = [...checkNodes(all.nodes, all.registry), ...checkCluster(all)]
     assert.match(findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n'), expected)
   })
 
-test('it upgrades only its own installation', () => {
-  const withPod = (app: string) => ({
-    ...HEALTHY,
-    pods: [{ metadata: { name: 'one', labels: { app, component: 'controller' } } }],
+test('a rollout that would wait for a dead node is refused', () => {
+  const spec = { template: { spec: { tolerations: [{ operator: 'Exists' }] } } }
+  const objects = [{ kind: 'DaemonSet', metadata: { name: 'speaker' }, spec }]
+  assert.deepEqual([...checkRollout(objects, HEALTHY.nodes)], [])
+  assert.match([...checkRollout(objects, ONE_DEAD)][0]!.message, /would wait for node1/)
+})
+
+test('each node gets the images of its architecture, through the named busybox and its own ctr', async t => {
+  const checkout = process.cwd()
+  const dir = mkdtempSync(join(tmpdir(), 'import-'))
+  process.chdir(dir)
+  t.after(() => {
+    process.chdir(checkout)
+    rmSync(dir, { recursive: true })
   })
-  assert.throws(() => refuseOtherInstallation(withPod('metallb'), undefined), /Pod .*install\.md/)
-  assert.throws(() => refuseOtherInstallation(HEALTHY, { values: {}, images: undefined }), /Helm release/)
-  refuseOtherInstallation(withPod('ingress'), undefined)
-  refuseOtherInstallation(withPod('metallb'), { values: {}, images: { registry: undefined, tag: 'any' } })
+  const layout = new ImageLayout(LAYOUT, new Date(0))
+  for (const name of IMAGES) layout.addImage(name, {} as ImageConfig, new Map(Object.entries({ amd64: [], arm64: [] })))
+  layout.finish()
+  const imports: string[] = []
+  const kubectl = async (args: readonly string[], { input }: ExecOptions = {}) => {
+    if (args[0] === 'create') {
+      const { nodeName, containers } = JSON.parse(String(input)).spec
+      assert.equal(containers[0].image, 'mirror/busybox')
+      return nodeName
+    }
+    const architectures = new Set(String(input).match(/(?<="architecture":")\w+/g))
+    if (args.includes('import')) imports.push(`${args[2]} ${[...architectures]} ${args.at(-4)}`)
+    return ''
+  }
+  const nodes = [nodesWith({ info: { architecture: 'amd64' } })[0]!, k3s('agent --data-dir /data')[1]!]
+  const settings = { tag: '1', installedTag: undefined, importImage: 'mirror/busybox' }
+  await importImages({ kubectl, downNodes: async () => [] }, nodes, settings)
+  assert.deepEqual(imports, ['node1 amd64 /var/lib/rancher/k3s', 'node2 arm64 /data'])
+})
+
+test('short forms of addresses are written out', () => {
+  const { valueArgs } = parseOptions(['--addresses', '192.0.2.240-250, 192.0.2.7 ,2001:db8::1'], '/')
+  assert.equal(valueArgs[1], 'addresses={192.0.2.240-192.0.2.250,192.0.2.7/32,2001:db8::1/128}')
 })
 
 test('a release stays its own without its values, but not with other images or another chart', async () => {
@@ -106,7 +155,11 @@ test('a release stays its own without its values, but not with other images or a
 
 test("its own values do not replace the user's", () => {
   assert.deepEqual(
-    defaultArgs({ highAvailability: false, frrk8s: { enabled: true }, controller: { replicas: 2 } }, 1),
+    defaultArgs(
+      { highAvailability: false, frrk8s: { enabled: true }, controller: { replicas: 2 } },
+      { highAvailability: true, bgpMode: 'native' },
+      1,
+    ),
     [],
   )
   const [, secrets] = pullSecretArgs({ imagePullSecrets: [{ name: 'mine' }] })
@@ -117,7 +170,7 @@ test('options become arguments for Helm, which a shell reads back from the print
   const { valueArgs } = parseOptions(['-f', "it's.yaml", '--addresses', '192.0.2.0/28,2001:db8::/120'], '/home')
   const words = await exec(['bash', '-c', shellLine(['echo', ...valueArgs])])
   assert.equal(words, "--values /home/it's.yaml --set addresses={192.0.2.0/28,2001:db8::/120}\n")
-  assert.throws(() => parseOptions(['--addresses', '192.0.2.9-20'], '/'), /--addresses 192.0.2.9-20: /)
+  assert.throws(() => parseOptions(['--addresses', '192.0.2.9-2'], '/'), /--addresses 192.0.2.9-2: /)
   await assert.rejects(exec(['no-such-program']), /ENOENT/)
 })
 

@@ -158,7 +158,10 @@ function whyNotStarted(container: ContainerStatus, facts: PodFacts): PodTrouble 
   if (pullError !== undefined)
     return {
       cause: `cannot get ${image} (${reason}${pullError && `, ${lastLinkOf(pullError)}`})`,
-      fix: `correct the image of container ${container.name}, or let the node pull it: registry, imagePullSecrets`,
+      // `npm run deploy` imports its images under this name, and no registry has them.
+      fix: image.startsWith('metallb.invalid/')
+        ? 'import the images: run npm run deploy -- --images-only in the checkout that you installed from'
+        : `correct the image of container ${container.name}, or let the node pull it: registry, imagePullSecrets`,
     }
   const { error, isOutOfMemory } = startErrorIn(message ?? reason)
   const limit = resources?.limits?.memory

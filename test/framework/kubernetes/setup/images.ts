@@ -65,6 +65,12 @@ export async function busyboxArchive(): Promise<string> {
   const layout = join(emptyFolder('busybox'), 'layout')
   await must(['umoci', 'init', `--layout=${layout}`])
   await addBusybox(layout)
+  // Its web server stands in for that of the examples, which the nodes cannot pull.
+  const [example] = readFileSync('examples/web/deployment.yaml', 'utf8').match(/(?<=image: )\S+/)!
+  const entrypoint = ['sh', '-c', 'trap exit TERM; httpd -f -p 8080 -h /www & wait'].map(
+    word => `--config.entrypoint=${word}`,
+  )
+  await umoci('config', `${layout}:${BUSYBOX_IMAGE}`, `--tag=docker.io/${example}`, ...entrypoint)
   return await archive(layout)
 }
 
@@ -100,7 +106,7 @@ export async function upstreamArchive(versions = UPSTREAM_VERSIONS): Promise<str
   const layout = join(emptyFolder('upstream'), 'layout')
   await must(['umoci', 'init', `--layout=${layout}`])
   for (const version of versions) {
-    await setUp(`install_upstream ${version}`)
+    await setUp(`install_upstream ${version}; install_upstream_chart ${version}`)
     for (const daemon of DAEMONS) {
       const root = emptyFolder('upstream-root')
       cpSync(join(upstreamFolder(version), daemon), join(root, daemon))

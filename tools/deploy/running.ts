@@ -1,0 +1,77 @@
+/** Finds the MetalLB that runs in the cluster, ours or upstream's, and who has installed it. */
+import { COMPONENT_LABELS, type Component, type PodResource } from '../../src/api/index.ts'
+import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
+import { containerOf, settingOf } from '../../src/inspect/source/index.ts'
+import type { Cluster, Workload } from './cluster.ts'
+import { type DeployedImages, deployedImages } from './images.ts'
+
+export interface Running {
+  readonly namespace: string
+  /** Undefined unless Helm has installed it. */
+  readonly release: string | undefined
+  /** The speakers, or the controller if there are none. */
+  readonly main: Workload
+  /** All in that namespace, also those of other programs. */
+  readonly workloads: readonly Workload[]
+  readonly bgpMode: string
+  /** Undefined unless this command has built them. */
+  readonly images: DeployedImages | undefined
+}
+
+export const isWorkload = (object: KubeObject): object is Workload =>
+  object.kind === 'Deployment' || object.kind === 'DaemonSet'
+
+export const podOf = ({ metadata, spec }: Workload): PodResource => ({ metadata, spec: spec.template.spec })
+
+export function isComponent({ metadata: { labels = {} } }: KubeObject, component: Component | 'return-path'): boolean {
+  const isMetallb =
+    [labels.app, labels['app.kubernetes.io/name']].includes('metallb') ||
+    /^metallb-\d/.test(labels['helm.sh/chart'] ?? '')
+  return isMetallb && COMPONENT_LABELS.some(label => labels[label] === component)
+}
+
+export function findRunning(all: readonly Workload[]): Running | undefined {
+  const speakers = all.filter(one => isComponent(one, 'speaker'))
+  const candidates = speakers.length > 0 ? speakers : all.filter(one => isComponent(one, 'controller'))
+  if (candidates.length > 1) {
+    const names = candidates.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
+    throw new Error(`MetalLB is installed more than once (${names.join(', ')}), and this command handles only one`)
+  }
+  const [main] = candidates
+  if (main === undefined) return undefined
+  const { namespace = '', annotations } = main.metadata
+  const [, repository, tag] = containerOf(podOf(main))?.image?.match(/^(.*):(.*)$/) ?? []
+  return {
+    namespace,
+    release: annotations?.['meta.helm.sh/release-name'],
+    main,
+    workloads: all.filter(({ metadata }) => metadata.namespace === namespace),
+    bgpMode: settingOf(podOf(main), undefined, 'METALLB_BGP_TYPE') || 'native',
+    images: deployedImages({ controller: { image: { repository, tag } } }),
+  }
+}
+
+/** By the labels, annotations and field managers that they leave on an object. */
+const MANAGERS = {
+  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-.*controller$/,
+  Flux: /^(helm|kustomize)\.toolkit\.fluxcd\.io\/name$/,
+  'Fleet or the manifests folder of k3s': /^objectset\.rio\.cattle\.io\/hash$/,
+}
+
+const helmCharts: ResourceType<KubeObject> = {
+  group: 'helm.cattle.io',
+  version: 'v1',
+  kind: 'HelmChart',
+  plural: 'helmcharts',
+  namespaced: true,
+}
+
+/** The program that would undo a change of this command. */
+export async function managerOf({ main, release }: Running, cluster: Pick<Cluster, 'list'>) {
+  const { labels, annotations, managedFields = [], ownerReferences = [] } = main.metadata
+  if (ownerReferences.length > 0) return 'an operator'
+  const marks = [...Object.keys({ ...labels, ...annotations }), ...managedFields.map(({ manager = '' }) => manager)]
+  for (const [name, pattern] of Object.entries(MANAGERS)) if (marks.some(mark => pattern.test(mark))) return name
+  const chart = (await cluster.list(helmCharts)).find(({ metadata }) => metadata.name === release)
+  return chart && `the HelmChart ${release}`
+}
