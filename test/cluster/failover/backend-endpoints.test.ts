@@ -100,6 +100,14 @@ async function report(): Promise<string | undefined> {
   return metadata.annotations?.[UNREACHABLE_NODES_ANNOTATION]
 }
 
+/** Both controllers survive, and compete for each write. The cordon must end, or no Pod of that node is marked. */
+async function placeControllers(start: () => Promise<unknown>): Promise<void> {
+  await kubectl('cordon', LOST)
+  await start()
+  await rolledOut()
+  await kubectl('uncordon', LOST)
+}
+
 async function loseNode(): Promise<void> {
   await stopControllerManager()
   await faults.inject('link-down', LOST)
@@ -114,9 +122,8 @@ describe('the back ends of routes', () => {
 
   before(async () => {
     await emptyCluster()
-    await kubectl('cordon', LOST) // both controllers survive, and compete for each write
     await kubectl('create', 'namespace', APPS)
-    await applyComponent('fast-endpoint-removal', 'remove-backend-endpoints')
+    await placeControllers(() => applyComponent('fast-endpoint-removal', 'remove-backend-endpoints'))
     await configure(LAYER_2 + serviceYaml('ingress', 'ingress'))
     await kube.create(pods, pod('survivor', 'node2', [...all, ...FULL_NODE, 'large']))
     for (const name of all) await kube.create(pods, pod(name, LOST, [name]))
@@ -135,7 +142,6 @@ describe('the back ends of routes', () => {
     await kubectl('delete', `--raw=/api/v1/namespaces/${APPS}/pods?gracePeriodSeconds=0`)
     await faults.repairAll()
     await startControllerManager()
-    await kubectl('uncordon', LOST)
   })
 
   test('missing CRDs of the Gateway API are no error, and both replicas notice their installation', async () => {
@@ -195,9 +201,8 @@ describe('the back ends of routes', () => {
   })
 
   test('110 Pods leave their own Services and a common one', async t => {
-    await kubectl('scale', 'deployment/controller', '--replicas=2')
+    await placeControllers(() => kubectl('scale', 'deployment/controller', '--replicas=2'))
     await apply([...FULL_NODE, 'large'].map(name => service(name)).join(''))
-    await rolledOut()
     // The test reports the status in place of kubelet, which would take minutes to start so many Pods.
     await faults.inject('kubelet-stopped', LOST)
     const create = async (name: string, i: number) => {
