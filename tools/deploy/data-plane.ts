@@ -2,10 +2,7 @@
  * Leaves out the options of high availability that cannot work in this cluster. Without them the chart installs no
  * node agent, which would have NET_ADMIN and only report problems.
  *
- * Call `fitToDataPlane` on every run, with the values that the release would get: the installed ones, the user's and
- * the command's own default for `highAvailability`. Give Helm its `args` after the user's, and print its `findings`.
- *
- * - An option that is true or false in those values stays so. That includes the false of an earlier run, so a second
+ * - An option that is true or false in the release's values stays so. That includes the false of an earlier run, so a second
  *   run changes nothing, and prints the same note.
  * - 0.4.0 stored only `highAvailability`, so an upgrade turns the options off, and Helm removes the agent.
  */
@@ -36,7 +33,13 @@ export interface Fit {
   readonly dataPlane: DataPlane | undefined
 }
 
-export async function fitToDataPlane(cluster: Reader, evidence: Evidence, values: ProtectionValues): Promise<Fit> {
+/** `values` are those that the release would get, and `installed` those that it has. */
+export async function fitToDataPlane(
+  cluster: Reader,
+  evidence: Evidence,
+  values: ProtectionValues,
+  installed?: ProtectionValues,
+): Promise<Fit> {
   // kube-proxy's settings often stay when a CNI has replaced it.
   const dataPlane = (await findReplacement(cluster, evidence.pods)) ?? findIpvs(evidence)
   const args: string[] = []
@@ -52,8 +55,15 @@ export async function fitToDataPlane(cluster: Reader, evidence: Evidence, values
       findings.push({ severity: 'note', message: `${OPTIONS[option]} is left out, because ${cause}` })
     }
   }
-  if (values.highAvailability && obstacles.size > 0)
-    findings.push({ severity: 'note', message: whatRemains(values, obstacles) })
+  if (!values.highAvailability || obstacles.size === 0) return { args, findings, dataPlane }
+
+  // Where connections are not kept, an idle one resumes only if its address returns to its node, as with upstream.
+  // A release that already runs without fail-back stays so, because the change would move addresses.
+  const chosen = values.controller?.flags?.['no-fail-back']
+  const restoresFailBack = obstacles.has('keepConnections') && chosen === undefined && !installed?.highAvailability
+  if (restoresFailBack) args.push('--set', 'controller.flags.no-fail-back=false')
+  const failsBack = restoresFailBack || String(chosen) === 'false'
+  findings.push({ severity: 'note', message: whatRemains(values, obstacles, failsBack) })
   return { args, findings, dataPlane }
 }
 
@@ -71,12 +81,12 @@ function obstaclesOf(dataPlane: DataPlane | undefined, { nodes }: Evidence): Map
   return obstacles.set('avoidDeadNodes', dataPlane.message)
 }
 
-function whatRemains(values: ProtectionValues, obstacles: ReadonlyMap<Option, string>): string {
+function whatRemains(values: ProtectionValues, obstacles: ReadonlyMap<Option, string>, failsBack: boolean): string {
   const remaining = ['the failover of addresses']
   for (const option of Object.keys(OPTIONS) as Option[])
     if (!obstacles.has(option) && values[option]?.enabled !== false) remaining.push(OPTIONS[option])
   if (values.fastEndpointRemoval?.enabled !== false) remaining.push('fast endpoint removal')
-  if (String(values.controller?.flags?.['no-fail-back']) !== 'false') remaining.push('no fail-back')
+  if (!failsBack) remaining.push('no fail-back')
   return `what remains: ${remaining.join(', ')} (docs/guide/distributions.md#data-planes)`
 }
 

@@ -32,7 +32,7 @@ export async function helmChange({ cluster, state, running, options }: Situation
       : NEW_RELEASE
   const values = { highAvailability: defaults.highAvailability, ...given }
   const slowsDetection = isSwitch && !values.highAvailability && values.speaker?.flags?.[DETECTION.flag] === undefined
-  const fit = await fitToDataPlane(cluster, state, values)
+  const fit = await fitToDataPlane(cluster, state, values, installed?.values)
   const valueArgs = [
     ...defaultArgs(given, defaults, state.nodes.length),
     ...(slowsDetection ? ['--set', `${DETECTION_VALUE}=${DETECTION.value}`] : []),

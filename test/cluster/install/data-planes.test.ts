@@ -46,6 +46,8 @@ spec: { schedulerName: none, containers: [{ name: cilium-agent, image: none }] }
 const HIDDEN_PROXY = { healthzBindAddress: '127.0.0.1:20256', metricsBindAddress: '127.0.0.1:20249' }
 const USUAL_PROXY = { healthzBindAddress: '0.0.0.0:10256', metricsBindAddress: '127.0.0.1:10249' }
 
+/** An echo that is not acknowledged yet would be repeated in the outage. */
+const LAST_ECHO_MS = 1000
 const OUTAGE_MS = 20_000
 /** In this time a speaker that is back takes its addresses, if it is going to. */
 const FAIL_BACK_MS = 8000
@@ -65,9 +67,9 @@ async function helm(...args: string[]): Promise<void> {
   await rolledOut()
 }
 
-async function upgradeToFit(evidence: Partial<Evidence> = {}): Promise<void> {
+async function upgradeToFit(evidence: Partial<Evidence> = {}, installed = { highAvailability: true }): Promise<void> {
   const state = { nodes: (await kube.list(nodes)) as Node[], pods: await kube.list(pods), ...evidence }
-  const { args } = await fitToDataPlane(kube, state, { highAvailability: true })
+  const { args } = await fitToDataPlane(kube, state, { highAvailability: true }, installed)
   await helm('--set=highAvailability=true', ...args)
 }
 
@@ -97,17 +99,18 @@ async function isHealthy(t: TestContext, protections: RegExp): Promise<void> {
   assert.match(status, protections)
 }
 
-/** Cuts a node off. Counts the requests that fail, and the open connections that its return breaks. */
+/** Cuts a node off. Counts the requests that fail, and the connections that were idle meanwhile and are lost. */
 async function measureOutage(t: TestContext, lost: string) {
   const fresh = new NewConnections([page])
   t.after(() => fresh.stop())
-  const open = await faults.during('link-down', lost, async () => {
-    await sleep(OUTAGE_MS)
-    return OpenConnections.open(client, echoes, 30)
-  })
+  const open = await OpenConnections.open(client, echoes, 30)
   t.after(() => open.close())
-  await sleep(FAIL_BACK_MS)
-  await mustRunMetallbctl('status', '--wait')
+  await open.idleDuring(async () => {
+    await sleep(LAST_ECHO_MS)
+    await faults.during('link-down', lost, () => sleep(OUTAGE_MS))
+    await sleep(FAIL_BACK_MS)
+    await mustRunMetallbctl('status', '--wait')
+  })
   fresh.stop()
   const { broken, hung } = await open.count()
   return { failed: fresh.unanswered.length, broken: broken + hung }
@@ -138,7 +141,8 @@ test('beside Cilium, an upgrade removes the node agent with its alert and rules,
   await noneBreaks(open)
 })
 
-test('an outage of a node costs fewer requests and connections than without high availability', async t => {
+test('an outage of a node costs a new release fewer requests than without high availability, and no idle connection', async t => {
+  await upgradeToFit({}, { highAvailability: false })
   // node1 has the API server.
   const lost = (await Promise.all(echoes.map(owner))).find(name => name && name !== 'node1')
   assert.ok(lost, 'another node than node1 has an address')

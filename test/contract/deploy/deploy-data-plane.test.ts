@@ -39,13 +39,18 @@ function k3sWith(...args: string[]): Scene {
   return { nodes: [node('node1', 'Debian', { 'k3s.io/node-args': JSON.stringify(['server', ...args]) })] }
 }
 
-async function fit({ objects = [], ...evidence }: Scene, values: ProtectionValues = {}) {
+async function fit(
+  { objects = [], ...evidence }: Scene,
+  values: ProtectionValues = {},
+  installed: ProtectionValues = { highAvailability: true },
+) {
   const list = async <T extends KubeObject>(type: ResourceType<T>, { namespace }: ListOptions = {}) =>
     objects.filter(({ kind, metadata }) => kind === type.kind && metadata.namespace === namespace) as T[]
   const { args, findings } = await fitToDataPlane(
     { list },
     { nodes: [node('node1')], pods: [], ...evidence },
     { highAvailability: true, ...values },
+    installed,
   )
   return { args, text: findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n') }
 }
@@ -82,6 +87,14 @@ for (const [name, [scene, expectedArgs, expectedText]] of Object.entries(CASES))
     assert.deepEqual(args, expectedArgs)
     assert.match(text, expectedText)
   })
+
+test('a new release that cannot keep connections fails back, unless the user chooses otherwise', async () => {
+  const { args, text } = await fit(IPVS, {}, {})
+  assert.deepEqual(args, [...NO_AGENT, '--set', 'controller.flags.no-fail-back=false'])
+  assert.doesNotMatch(text, /no fail-back/)
+  assert.deepEqual((await fit(IPVS, { controller: { flags: { 'no-fail-back': true } } }, {})).args, NO_AGENT)
+  assert.deepEqual((await fit(calico(true), {}, {})).args, NO_AVOIDING)
+})
 
 test('a second run sets nothing, and says the same', async () => {
   const stored = { keepConnections: { enabled: false }, avoidDeadNodes: { enabled: false } }

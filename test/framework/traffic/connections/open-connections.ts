@@ -73,6 +73,12 @@ export class OpenConnections {
     }, 'an echo on each connection')
   }
 
+  /** The connections send nothing during the action. */
+  async idleDuring(action: () => Promise<unknown>): Promise<void> {
+    this.#child.kill('SIGSTOP')
+    await action().finally(() => this.#child.kill('SIGCONT'))
+  }
+
   close(): void {
     this.#child.kill('SIGKILL')
   }
