@@ -34,7 +34,7 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   quick,
   /** What `npm run test:all` adds, beside the real cluster. */
   long: [...e2e, ...unit].filter(file => !quick.includes(file) && !extended.includes(file)),
-  /** `npm test -- extended`, for releases. */
+  /** `npm test -- extended`, which runs weekly. */
   extended,
   /** `npm run test:slow`. CI has no time for them. */
   slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),

@@ -95,8 +95,8 @@ test('every scenario has a cluster, and every part a name of its own', () => {
   assert.equal(new Set(PARTS.map(({ name }) => name)).size, PARTS.length)
 })
 
-test('a release runs every cluster and every slow file, and only fixed seeds', () => {
-  const commands = partsOf('release').map(({ command }) => command.replaceAll("'", ''))
+test('the weekly tier runs every cluster and every slow file', () => {
+  const commands = partsOf('weekly').map(({ command }) => command.replaceAll("'", ''))
   const calls = [
     ...CLUSTERS.map(({ name }) => `cluster/run.ts --cluster ${name}`),
     ...COMPARED_CLUSTERS.map(({ name }) => `upstream/run.ts --cluster ${name}`),
@@ -104,12 +104,20 @@ test('a release runs every cluster and every slow file, and only fixed seeds', (
   ]
   const listed = commands.flatMap(command => /(\w+\/run.ts --cluster |slow )\S+$/.exec(command)?.[0] ?? [])
   assert.deepEqual(listed.sort(), calls.sort())
+})
+
+test('a release waits for the newest Node.js and for the upgrade, and runs only fixed seeds', () => {
+  const names = partsOf('release').map(({ name }) => name)
+  const upgrade = CLUSTERS.find(({ scenarios }) => scenarios.includes('helm-upgrade'))!
+  for (const name of ['newest-node', `cluster/${upgrade.name}`]) assert.ok(names.includes(name), name)
+  assert.ok(partsOf('ci').every(({ name }) => name !== 'newest-node'))
+  const commands = partsOf('release').map(({ command }) => command)
   const random = commands.filter(command => /(simulation|robustness)\/run/.test(command))
   for (const command of random) assert.match(command, /--(seed|ci|release)\b/)
 })
 
-test('a release runs every unit test and every test in the lab once', () => {
-  const suites = partsOf('release').flatMap(({ command }) => /run-tests\.ts (\w+)$/.exec(command)?.[1] ?? [])
+test('the weekly tier runs every unit test and every test in the lab once', () => {
+  const suites = partsOf('weekly').flatMap(({ command }) => /run-tests\.ts (\w+)$/.exec(command)?.[1] ?? [])
   assert.deepEqual(suites.flatMap(name => SUITES[name]).sort(), [...SUITES.unit!, ...SUITES.e2e!].sort())
 })
 
