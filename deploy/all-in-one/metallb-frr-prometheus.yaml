@@ -2379,7 +2379,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.4.0
+        image: metallb-ts/controller:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2498,7 +2498,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2659,7 +2659,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2668,7 +2668,7 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics

@@ -2450,7 +2450,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.4.0
+        image: metallb-ts/controller:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2558,7 +2558,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         livenessProbe:
           httpGet:
             host: 127.0.0.1
@@ -2648,7 +2648,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:

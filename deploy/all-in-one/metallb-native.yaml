@@ -2228,7 +2228,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.4.0
+        image: metallb-ts/controller:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2341,7 +2341,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.4.0
+        image: metallb-ts/speaker:0.5.0
         livenessProbe:
           failureThreshold: 3
           httpGet:

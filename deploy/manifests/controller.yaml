@@ -65,7 +65,7 @@ spec:
                     component: controller
       containers:
         - name: controller
-          image: metallb-ts/controller:0.4.0
+          image: metallb-ts/controller:0.5.0
           args:
             - --port=9120
             - --log-level=info

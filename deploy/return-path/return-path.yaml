@@ -36,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: return-path
-          image: metallb-ts/speaker:0.4.0
+          image: metallb-ts/speaker:0.5.0
           command:
             - /return-path
           args:
