@@ -75,8 +75,9 @@ export class OpenConnections {
 
   /** The connections send nothing during the action. */
   async idleDuring(action: () => Promise<unknown>): Promise<void> {
-    this.#child.kill('SIGSTOP')
-    await action().finally(() => this.#child.kill('SIGCONT'))
+    // The child's own method would set `killed`, which ends the reading of states.
+    process.kill(this.#child.pid!, 'SIGSTOP')
+    await action().finally(() => process.kill(this.#child.pid!, 'SIGCONT'))
   }
 
   close(): void {
