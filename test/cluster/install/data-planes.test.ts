@@ -141,7 +141,7 @@ test('beside Cilium, an upgrade removes the node agent with its alert and rules,
   await noneBreaks(open)
 })
 
-test('a node's outage costs fewer requests than without high availability, and no idle connection', async t => {
+test('an outage costs fewer requests than without high availability, and no idle connection', async t => {
   await upgradeToFit({}, { highAvailability: false })
   // node1 has the API server.
   const lost = (await Promise.all(echoes.map(owner))).find(name => name && name !== 'node1')
