@@ -12,7 +12,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'bgp-modes': 'from a Service to the route in a router, in native, FRR and frr-k8s mode (root)',
   'bgp-path': 'how long a router with FRR or BIRD uses a failed node, with BFD at 50 ms × 3 (root)',
   failover: 'failed requests when a node fails or restarts its speaker, compared with keepalived (root)',
-  'idle-cluster': 'CPU time and memory of idle speakers and controllers on real Kubernetes with 1,000 Services (root)',
+  'idle-cluster': 'CPU time and memory of idle nodes with high availability, on real Kubernetes (root)',
   plan: 'metallbctl plan and "Try a change" with 300 nodes and 10,000 Services: time, longest pause of the page',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root)',
   'keep-connections': 'keeping connections: time per packet, and CPU time of the idle process (root)',
