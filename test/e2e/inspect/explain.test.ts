@@ -103,12 +103,13 @@ describe('metallbctl explain with --require-majority', { skip }, () => {
     await lab.kubectl(['delete', 'validatingwebhookconfigurations', 'metallb-webhook-configuration'])
     const overlapping = DEMO_MANIFEST.split('---')[0]!.replace('name: lan', 'name: twin')
     await lab.apply(overlapping)
+    const headings = [`speaker-${names().join(', speaker-')}: the last valid one is of`, 'controller:']
     const text = await waitFor(async () => {
       const output = await explain()
-      return output.includes(`Configuration of speaker-${names().join(', speaker-')}: the last valid one is of`)
-        ? output
-        : undefined
-    }, 'all speakers to refuse the configuration')
+      const isRefused = headings.every(heading => output.includes(`Configuration of ${heading}`))
+      // The speaker that was cut off can still be joining the others.
+      return isRefused && output.includes(`Layer 2: announced from node ${owner}\n`) && output
+    }, `all daemons to refuse the configuration, and only ${owner} to announce`)
     assert.match(text, /the configuration is not valid, so the last valid one stays in force:\n.*twin.*overlaps/)
     assert.match(
       text,
@@ -117,7 +118,6 @@ describe('metallbctl explain with --require-majority', { skip }, () => {
           String.raw`\n {2}refused: .*twin`,
       ),
     )
-    assert.match(text, new RegExp(`Layer 2: announced from node ${owner}\n`))
     assert.match(text, /Configuration of controller: not the newest one, since 20.*\n {2}refused: .*twin/)
     const events = async () => {
       const path = 'jsonpath={range .items[?(@.reason=="configRejected")]}{.involvedObject.name}: {.message}{end}'

@@ -42,12 +42,15 @@ const former = {
 
 test('with an invalid configuration the speakers report which one they use, and what they announce', () => {
   const views = [
-    view('n1', former),
+    view('n1', { ...former, since: '2026-07-01T08:00:01Z' }), // each speaker has loaded it at its own time
     view('n2', former, false),
     view('n3', { differs: [], refused: 'node "n3" not found' }),
   ]
-  const refused = { since: '2026-07-02T00:00:00Z', refused: 'configuration error: a\nb' }
-  const stale = ['controller', 'speaker-n4'].map(process => ({ process, ...refused }))
+  const refused = 'configuration error: a\nb'
+  const stale = [
+    { process: 'controller', since: '2026-07-02T00:00:00Z', refused },
+    { process: 'speaker-n4', since: '2026-07-02T00:00:01Z', refused },
+  ]
   const text = explanationText({ kind: 'invalid configuration', problems: [problem], views, stale }, 'default/web')
   const bgp =
     'owner: first of 2; to tor-a, tor-b (session is active: ' +

@@ -149,21 +149,41 @@ function sessionText(session: ServiceView['sessions'][number]): string {
   return problems.length === 0 ? name : `${name} (${problems.join('; ')})`
 }
 
-/** Processes that use an older configuration than the cluster has. Those with the same one share a paragraph. */
+/** A process that uses an older configuration than the cluster has. */
+interface StaleEntry {
+  readonly process: string
+  /** It is followed by `since`, if that is known. */
+  readonly state: string
+  readonly since: string | undefined
+  readonly details: readonly string[]
+}
+
+/** Processes in the same state share a paragraph. Each has entered it at its own time, and the earliest is shown. */
 function staleLines(views: readonly ServiceView[], stale: readonly StaleProcess[]): string[] {
-  const groups = new Map<string, string[]>()
-  const add = (process: string, ...lines: string[]) =>
-    void groups.set(lines.join('\n'), [...(groups.get(lines.join('\n')) ?? []), process])
-  const refusals = (text: string) => text.split('\n').map(why => `  refused: ${why}`)
-  for (const { node, configuration } of views) {
-    const { since, refused, differs } = configuration
-    if (refused === undefined) continue
-    const current = since === undefined ? 'none is valid yet' : `the last valid one is of ${since}`
-    add(`speaker-${node}`, current, ...differs.map(change => `  changed since: ${change}`), ...refusals(refused))
-  }
-  for (const { process, since, refused } of stale)
-    add(process, `not the newest one${since === undefined ? '' : `, since ${since}`}`, ...refusals(refused))
-  return [...groups].flatMap(([text, names]) => ['', ...`Configuration of ${names.join(', ')}: ${text}`.split('\n')])
+  const entries = [...views.flatMap(entryOfSpeaker), ...stale.map(entryOfProcess)]
+  const groups = groupBy(entries, ({ state, details }) => [state, ...details].join('\n'))
+  return [...groups.values()].flatMap(group => {
+    const { state, details } = group[0]!
+    const names = group.map(({ process }) => process).join(', ')
+    const [earliest = ''] = group.map(({ since }) => since).sort()
+    return ['', `Configuration of ${names}: ${state} ${earliest}`.trimEnd(), ...details]
+  })
+}
+
+function entryOfSpeaker({ node, configuration: { since, refused, differs } }: ServiceView): StaleEntry[] {
+  if (refused === undefined) return []
+  const state = since === undefined ? 'none is valid yet' : 'the last valid one is of'
+  const details = [...differs.map(change => `  changed since: ${change}`), ...refusalLines(refused)]
+  return [{ process: `speaker-${node}`, state, since, details }]
+}
+
+function entryOfProcess({ process, since, refused }: StaleProcess): StaleEntry {
+  const state = since === undefined ? 'not the newest one' : 'not the newest one, since'
+  return { process, state, since, details: refusalLines(refused) }
+}
+
+function refusalLines(refused: string): string[] {
+  return refused.split('\n').map(why => `  refused: ${why}`)
 }
 
 function reasonText(reason: Reason): string {
