@@ -1,5 +1,7 @@
 /** Renders the chart with the names and labels of upstream's manifests, which are not those of upstream's chart. */
-import { type Fields, helmTemplate, isFields, NAMESPACE, type Rendered } from './helm.ts'
+
+import { type Fields, isFields } from '../../src/core/collections/fields.ts'
+import { helmTemplate, NAMESPACE, type Rendered } from './helm.ts'
 
 /** Stands for the name of the release, with which the chart begins most names. */
 const PREFIX = 'name-of-release'

@@ -4,7 +4,8 @@
  * from upstream.
  */
 import { join } from 'node:path'
-import { type Fields, helmTemplate, isFields, type Rendered } from './helm.ts'
+import { type Fields, isFields } from '../../src/core/collections/fields.ts'
+import { helmTemplate, type Rendered } from './helm.ts'
 
 interface Probe {
   httpGet: { host?: string }

@@ -2,9 +2,8 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
+import { type Fields, isFields } from '../../src/core/collections/fields.ts'
 import { PATH } from '../../test/framework/programs.ts'
-
-export type Fields = Record<string, unknown>
 
 export interface Rendered extends Fields {
   kind: string
@@ -28,6 +27,3 @@ export function helmTemplate(template: string, flags: readonly string[]): Render
 function withoutEmptyResources(key: string, value: unknown): unknown {
   return key === 'resources' && isFields(value) && Object.keys(value).length === 0 ? undefined : value
 }
-
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

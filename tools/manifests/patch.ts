@@ -1,7 +1,8 @@
 /** Computes the patches with which kustomize makes one flavour of another. */
 import { isDeepStrictEqual } from 'node:util'
 import type { PodTemplate } from '../../src/api/index.ts'
-import { type Fields, isFields, type Rendered } from './helm.ts'
+import { type Fields, isFields } from '../../src/core/collections/fields.ts'
+import type { Rendered } from './helm.ts'
 
 /** A strategic merge patch for each object that differs. They only add and replace: no flavour removes anything. */
 export function patches(before: readonly Rendered[], after: readonly Rendered[]): Fields[] {

@@ -2,9 +2,11 @@
  * Requests a token for a service account, as `kubectl create token` does. It is valid for ten minutes, the shortest
  * possible time.
  */
+
+import { isFields } from '../../core/collections/fields.ts'
 import type { ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
-import { isFields, parseJson } from '../system/json.ts'
+import { parseJson } from '../system/json.ts'
 import { type Connection, describe } from './connection.ts'
 import { objectPath } from './paths.ts'
 import { errorOfAnswer } from './status.ts'

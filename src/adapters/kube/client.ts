@@ -1,7 +1,9 @@
 /** Implements the port KubeApi over HTTP. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { apiVersionOf, type KubeObject, type ObjectRef, type ResourceType } from '../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type ListOptions, type Patch, type Random } from '../../ports/index.ts'
-import { type Fields, formatJson, isFields, parseJson } from '../system/json.ts'
+import { formatJson, parseJson } from '../system/json.ts'
 import { type ApiAnswer, type ApiRequest, type Connection, describe } from './connection.ts'
 import { collectionPath, formatQuery, objectPath } from './paths.ts'
 import { pause, repeatDelayMs } from './retry.ts'

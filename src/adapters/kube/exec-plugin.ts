@@ -3,7 +3,7 @@
  * https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
  */
 
-import { type Fields, isFields } from '../system/json.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { CredentialsError, type Identity } from './access.ts'
 import type { PluginPolicy } from './kuberc.ts'
 

@@ -1,6 +1,6 @@
 /** Reads a kubeconfig's user: token, client certificate, password or plugin, and impersonation. */
 import { createSecureContext } from 'node:tls'
-import { type Fields, isFields } from '../system/json.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Access, Identity } from './access.ts'
 import { ExecIdentity } from './exec-plugin.ts'
 import type { Section } from './kubeconfig.ts'

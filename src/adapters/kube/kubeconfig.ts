@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { type Fields, isFields } from '../system/json.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'

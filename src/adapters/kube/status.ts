@@ -1,6 +1,8 @@
 /** Converts meta/v1 Status objects and HTTP statuses into KubeErrors. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { KubeError, type KubeErrorCode } from '../../ports/index.ts'
-import { type Fields, isFields, parseJson } from '../system/json.ts'
+import { parseJson } from '../system/json.ts'
 
 /** Reasons of meta/v1 Status that are more precise than the HTTP status. */
 const BY_REASON: Readonly<Record<string, KubeErrorCode>> = {

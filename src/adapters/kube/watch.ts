@@ -1,9 +1,10 @@
 /** One watch: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes */
 import type { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
+import { isFields } from '../../core/collections/fields.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Clock, KubeError, type ListOptions, type Timer } from '../../ports/index.ts'
-import { isFields, parseJson } from '../system/json.ts'
+import { parseJson } from '../system/json.ts'
 import type { Retirement } from './carrier.ts'
 import { isObject } from './client.ts'
 import type { Connection } from './connection.ts'

@@ -36,9 +36,3 @@ export function formatJson(value: unknown, indent?: number): string {
     return marked.replace(MARKED, '$1')
   }
 }
-
-export type Fields = Record<string, unknown>
-
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}

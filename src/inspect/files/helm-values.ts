@@ -11,6 +11,7 @@ import {
   type Schema,
 } from '../../api/index.ts'
 import { ENTRY_LABEL, isFromValues, isSameObject } from '../../control/configure/change.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Finding } from '../../core/config/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { excerpt } from '../../core/text/excerpt.ts'
@@ -46,8 +47,6 @@ interface Findings {
   readonly ignored: Finding[]
 }
 
-type Fields = Readonly<Record<string, unknown>>
-
 const MAP: Schema = { type: 'object' }
 const VALUES: Schema = {
   type: 'object',
@@ -56,10 +55,6 @@ const VALUES: Schema = {
 const ENTRY_FIELDS = ['spec', 'labels', 'annotations']
 /** The name becomes the value of a label. */
 const MAX_NAME_LENGTH = 63
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
 
 /** Empty for anything but a map. */
 export function fieldsOf(value: unknown): Fields {

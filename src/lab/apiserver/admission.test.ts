@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
+import type { Fields } from '../../core/collections/fields.ts'
 import { call, type Reply } from './bare-client.ts'
-import { type Fields, fieldsAt, valueAt } from './object.ts'
+import { fieldsAt, valueAt } from './object.ts'
 import { type ApiServer, startApiServer } from './server.ts'
 import { WebhookStub } from './webhook-stub.ts'
 

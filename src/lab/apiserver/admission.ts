@@ -1,8 +1,10 @@
 /** Validating admission webhooks (admissionregistration.k8s.io/v1): selects the webhooks for a write and calls them. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { User } from './auth.ts'
 import type { Conversions } from './conversion.ts'
 import { ApiError } from './errors.ts'
-import { type Fields, fieldsAt, isFields, type KubeJson, listAt, newUid } from './object.ts'
+import { fieldsAt, type KubeJson, listAt, newUid } from './object.ts'
 import type { Registry } from './registry.ts'
 import type { Resource } from './resources.ts'
 import type { Store } from './store.ts'

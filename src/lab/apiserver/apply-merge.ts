@@ -1,6 +1,7 @@
 /** Merges applied fields into an object, and removes fields from it, for server-side apply. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { isGranularList, isGranularMap, itemElement, type Path, partSchema } from './field-set.ts'
-import { type Fields, isFields } from './object.ts'
 import type { Schema } from './schema.ts'
 
 /** Returns a merged copy. */

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { crds } from '../../api/crds.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import { call, type Reply } from './bare-client.ts'
-import { type Fields, listAt, valueAt } from './object.ts'
+import { listAt, valueAt } from './object.ts'
 import { type ApiServer, startApiServer } from './server.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -2,6 +2,7 @@
  * Server-side apply: a PATCH with all fields that its manager sets. Fields that it set before and left out are removed.
  */
 import { required } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { apiVersionOf, type ObjectRef } from '../../core/kubernetes/object.ts'
 import { isKeyField, mergeApplied, withoutPath } from './apply-merge.ts'
 import type { Cluster } from './cluster.ts'
@@ -9,7 +10,7 @@ import { decode, type WriteOptions } from './decode.ts'
 import { ApiError, badRequest } from './errors.ts'
 import { compare, FieldSet, fieldsOf, formatPath, mergeSchema, type Path } from './field-set.ts'
 import { assign, isSame, type Manager, type Ownership, ownerships, release, withOwnerships } from './managed-fields.ts'
-import { type Fields, isFields, type KubeJson } from './object.ts'
+import type { KubeJson } from './object.ts'
 import type { Resource } from './resources.ts'
 import { type Change, createChange, type Located, updateChange } from './writes.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { request } from 'node:https'
 import { after, before, describe, test } from 'node:test'
 import { parse } from 'yaml'
-import type { Fields } from './object.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import { type ApiServer, startApiServer } from './server.ts'
 
 describe('client certificates', () => {

@@ -2,7 +2,7 @@
 import { type ClientRequest, request as httpRequest, type IncomingMessage } from 'node:http'
 import { request as httpsRequest } from 'node:https'
 import { formatJson, parseJson } from '../../adapters/system/json.ts'
-import { type Fields, isFields } from './object.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { ApiServer } from './server.ts'
 
 export interface Reply {

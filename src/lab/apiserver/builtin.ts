@@ -1,9 +1,10 @@
 /** The built-in kinds. Most are only stored: a Deployment creates no Pods. */
 
 import { invalidValue } from '../../api/kubernetes/validation/index.ts'
+import { isFields } from '../../core/collections/fields.ts'
 import { BUILT_IN_COLUMNS } from './columns.ts'
 import { admitCrd } from './crd.ts'
-import { isFields, type KubeJson, valueAt } from './object.ts'
+import { type KubeJson, valueAt } from './object.ts'
 import type { MergeKeys } from './patch.ts'
 import { type Admit, defineResource, type Resource } from './resources.ts'
 import { SERVICE_SCHEMA } from './service-schema.ts'

@@ -2,8 +2,8 @@
 
 import { Environment } from '@marcbachmann/cel-js'
 import { type Cause, invalidValue } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { parseAddress, parsePrefix } from '../../core/ip/index.ts'
-import { type Fields, isFields } from './object.ts'
 import { childSchema, type Schema, type ValidationRule } from './schema.ts'
 
 type Rule = (context: Fields) => unknown

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
+import type { Fields } from '../../core/collections/fields.ts'
 import { call, OpenWatch } from './bare-client.ts'
-import { type Fields, fieldsAt, listAt, valueAt } from './object.ts'
+import { fieldsAt, listAt, valueAt } from './object.ts'
 import { type ApiServer, startApiServer } from './server.ts'
 import { converting, WebhookStub } from './webhook-stub.ts'
 

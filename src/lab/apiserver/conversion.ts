@@ -1,8 +1,10 @@
 /** Converts objects between versions: by changing the apiVersion only, or by a conversion webhook. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import { storageApiVersion } from './decode.ts'
 import { ApiError } from './errors.ts'
-import { type Fields, fieldsAt, isFields, type KubeJson, newUid } from './object.ts'
+import { fieldsAt, type KubeJson, newUid } from './object.ts'
 import type { Registry } from './registry.ts'
 import type { Resource } from './resources.ts'
 import { Entry } from './store.ts'

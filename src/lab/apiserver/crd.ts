@@ -2,9 +2,10 @@
 
 import { formatJson } from '../../adapters/system/json.ts'
 import { type Cause, invalidValue, required } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { brokenRules } from './cel.ts'
 import { jsonPath } from './jsonpath.ts'
-import { type Fields, fieldsAt, isFields, type KubeJson, listAt, timestamp, valueAt } from './object.ts'
+import { fieldsAt, type KubeJson, listAt, timestamp, valueAt } from './object.ts'
 import { defineResource, type Resource } from './resources.ts'
 import type { Schema } from './schema.ts'
 import { age, type Column } from './table.ts'

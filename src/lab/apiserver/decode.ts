@@ -2,11 +2,12 @@
  * Turns a request body into a valid object of its resource: checks the kind, unknown fields and values, sets defaults.
  */
 import { type Cause, invalidValue, labelCauses, nameCauses, required } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { apiVersionOf } from '../../core/kubernetes/object.ts'
 import { checkRules } from './cel.ts'
 import type { Cluster } from './cluster.ts'
 import { badRequest, invalid } from './errors.ts'
-import { type Fields, isFields, type KubeJson } from './object.ts'
+import type { KubeJson } from './object.ts'
 import type { Resource } from './resources.ts'
 import { applyDefaults, prune, validate } from './schema.ts'
 

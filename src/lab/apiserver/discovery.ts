@@ -2,7 +2,7 @@
  * API discovery: lists groups, versions and resources, in the aggregated format (apidiscovery.k8s.io) and the legacy
  * one.
  */
-import type { Fields } from './object.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import type { Registry } from './registry.ts'
 import type { Resource } from './resources.ts'
 import { REVIEWS } from './reviews.ts'

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
+import type { Fields } from '../../core/collections/fields.ts'
 import { Cluster } from './cluster.ts'
 import { EndpointSliceController } from './endpoint-slices.ts'
-import { type Fields, listAt } from './object.ts'
+import { listAt } from './object.ts'
 import { create, patch } from './writes.ts'
 
 class Setup {

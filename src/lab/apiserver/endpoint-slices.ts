@@ -2,19 +2,10 @@
  * Maintains the EndpointSlices (discovery.k8s.io/v1) of every Service with a selector, from the Pods that it selects.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Cluster } from './cluster.ts'
 import { remove } from './deletion.ts'
-import {
-  type Fields,
-  fieldsAt,
-  isFields,
-  type KubeJson,
-  listAt,
-  nameSuffix,
-  newUid,
-  timestamp,
-  valueAt,
-} from './object.ts'
+import { fieldsAt, type KubeJson, listAt, nameSuffix, newUid, timestamp, valueAt } from './object.ts'
 import type { Entry, StoreEvent } from './store.ts'
 
 const SLICES = 'discovery.k8s.io/endpointslices'

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { formatJson } from '../../adapters/system/json.ts'
-import { type Fields, isFields } from './object.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Resource } from './resources.ts'
 import { childSchema, type Schema } from './schema.ts'
 

@@ -1,9 +1,11 @@
 /** Lets tests write, read and delete objects without requests. Written objects still get defaults and are validated. */
+
+import { isFields } from '../../core/collections/fields.ts'
 import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 import { admit } from './decode.ts'
 import { remove } from './deletion.ts'
-import { isFields, type KubeJson } from './object.ts'
+import type { KubeJson } from './object.ts'
 import type { Resource } from './resources.ts'
 import { create } from './writes.ts'
 

@@ -2,9 +2,11 @@
  * Completes deletions: removes the contents of namespaces and of CustomResourceDefinitions, and the dependents of
  * owners. It runs after each write, not within it.
  */
+
+import type { Fields } from '../../core/collections/fields.ts'
 import type { Cluster } from './cluster.ts'
 import { type DeleteOptions, FOREGROUND, isRemovable, ORPHAN, remove, removeFromStore } from './deletion.ts'
-import { type Fields, fieldsAt, type KubeJson } from './object.ts'
+import { fieldsAt, type KubeJson } from './object.ts'
 import type { Resource } from './resources.ts'
 import type { Entry } from './store.ts'
 

@@ -1,7 +1,7 @@
 /**
  * The JSONPath subset of additionalPrinterColumns: `.spec.list[0].name`, `.a['b.c']`, `[*]`, `[?(@.type=="Ready")]`.
  */
-import { isFields } from './object.ts'
+import { isFields } from '../../core/collections/fields.ts'
 
 type Step = (values: unknown[]) => unknown[]
 

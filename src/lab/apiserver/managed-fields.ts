@@ -1,6 +1,8 @@
 /** The field managers of an object and the fields that they own (metadata.managedFields). */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { compare, FieldSet, fieldsOf, fromFieldsV1, mergeSchema, toFieldsV1 } from './field-set.ts'
-import { type Fields, isFields, type KubeJson, timestamp } from './object.ts'
+import { type KubeJson, timestamp } from './object.ts'
 import type { Resource } from './resources.ts'
 
 export interface Manager {

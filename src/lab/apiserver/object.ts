@@ -1,5 +1,6 @@
 /** Objects as the server stores them: JSON values that are never modified after they are stored. */
 import { randomUUID } from 'node:crypto'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { ObjectMeta } from '../../core/kubernetes/object.ts'
 
 export interface Meta extends ObjectMeta {
@@ -11,12 +12,6 @@ export interface KubeJson {
   kind: string
   metadata: Meta
   [field: string]: unknown
-}
-
-export type Fields = Record<string, unknown>
-
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 /** The object in a field, or an empty one. */

@@ -1,5 +1,5 @@
 /** The schemas in OpenAPI v3 documents. They are complete for custom resources and Services only. */
-import { type Fields, isFields } from './object.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Resource } from './resources.ts'
 
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { crds } from '../../api/crds.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import { Cluster } from './cluster.ts'
-import { type Fields, fieldsAt, listAt, valueAt } from './object.ts'
+import { fieldsAt, listAt, valueAt } from './object.ts'
 import { openApiDocument, openApiIndex } from './openapi.ts'
 import { create } from './writes.ts'
 

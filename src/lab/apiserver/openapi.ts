@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import { formatJson } from '../../adapters/system/json.ts'
-import type { Fields } from './object.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import { componentName, componentSchemas } from './openapi-schemas.ts'
 import type { Registry } from './registry.ts'
 import type { Resource } from './resources.ts'

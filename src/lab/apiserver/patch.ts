@@ -1,7 +1,7 @@
 /** The three patch types: JSON (RFC 6902), merge (RFC 7396) and strategic merge (lists merged by a key). */
 import jsonpatch from 'fast-json-patch'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { ApiError, badRequest } from './errors.ts'
-import { type Fields, isFields } from './object.ts'
 
 /**
  * The lists that a strategic merge patch merges instead of replacing. Key: the path without indices. Value: the merge

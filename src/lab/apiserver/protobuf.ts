@@ -2,8 +2,9 @@
  * Decodes the protobuf that kubectl's typed commands (`kubectl create namespace`, `auth can-i`) and Helm send: the
  * envelope runtime.Unknown and the kinds below. The field numbers are those of Kubernetes' generated.proto files.
  */
+
+import type { Fields } from '../../core/collections/fields.ts'
 import { unsupportedMediaType } from './errors.ts'
-import type { Fields } from './object.ts'
 
 /** The type of a field: a scalar, a map of scalars, or a message. */
 type FieldType = 'string' | 'int' | 'bool' | 'bytes' | 'intOrString' | 'stringMap' | 'bytesMap' | Message

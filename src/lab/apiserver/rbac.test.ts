@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Fields } from '../../core/collections/fields.ts'
 import type { User } from './auth.ts'
-import type { Fields } from './object.ts'
 import { type Attributes, isAllowed, refusal } from './rbac.ts'
 import { Store } from './store.ts'
 

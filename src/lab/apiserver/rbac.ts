@@ -1,7 +1,9 @@
 /** RBAC (rbac.authorization.k8s.io/v1): authorizes requests by the stored roles and bindings. */
+
+import type { Fields } from '../../core/collections/fields.ts'
 import type { User } from './auth.ts'
 import { ApiError, forbidden } from './errors.ts'
-import { type Fields, fieldsAt, type KubeJson, listAt } from './object.ts'
+import { fieldsAt, type KubeJson, listAt } from './object.ts'
 import type { Store } from './store.ts'
 
 export interface Attributes {

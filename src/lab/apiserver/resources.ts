@@ -1,8 +1,9 @@
 /** The definition of a resource: names, verbs, and the rules for writing it. */
 import type { Cause, NameFormat } from '../../api/kubernetes/validation/index.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import type { ResourceType } from '../../core/kubernetes/object.ts'
 import type { ServiceAllocations } from './allocations.ts'
-import type { Fields, KubeJson } from './object.ts'
+import type { KubeJson } from './object.ts'
 import type { MergeKeys } from './patch.ts'
 import type { Schema } from './schema.ts'
 import type { Column } from './table.ts'

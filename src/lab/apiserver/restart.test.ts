@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
+import type { Fields } from '../../core/collections/fields.ts'
 import { call, OpenWatch } from './bare-client.ts'
-import { type Fields, fieldsAt, valueAt } from './object.ts'
+import { fieldsAt, valueAt } from './object.ts'
 import { startApiServer } from './server.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -1,7 +1,9 @@
 /** Reviews: requests about tokens and permissions, in the form of objects that are answered and not stored. */
+
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Tokens, User } from './auth.ts'
 import { badRequest } from './errors.ts'
-import { type Fields, fieldsAt, isFields, timestamp } from './object.ts'
+import { fieldsAt, timestamp } from './object.ts'
 import { type Attributes, isAllowed, rulesFor } from './rbac.ts'
 import type { Store } from './store.ts'
 

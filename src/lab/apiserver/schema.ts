@@ -6,7 +6,7 @@ import {
   required,
   unsupportedValue,
 } from '../../api/kubernetes/validation/index.ts'
-import { type Fields, isFields } from './object.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 
 /** An entry of x-kubernetes-validations: a CEL expression on `self` and, for updates, `oldSelf`. */
 export interface ValidationRule {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
+import type { Fields } from '../../core/collections/fields.ts'
 import { call } from './bare-client.ts'
-import { type Fields, fieldsAt, listAt, valueAt } from './object.ts'
+import { fieldsAt, listAt, valueAt } from './object.ts'
 import { type ApiServer, startApiServer } from './server.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Fields } from '../../core/collections/fields.ts'
 import { Cluster } from './cluster.ts'
-import type { Fields, KubeJson } from './object.ts'
+import type { KubeJson } from './object.ts'
 import { create, patch } from './writes.ts'
 
 const PORTS = [{ port: 80 }]

@@ -10,9 +10,10 @@ import {
   isLoadBalancer,
   serviceSpecCauses,
 } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import type { IpFamily, ServiceAllocations } from './allocations.ts'
-import { type Fields, fieldsAt, isFields, type KubeJson, listAt } from './object.ts'
+import { fieldsAt, type KubeJson, listAt } from './object.ts'
 
 export function admitService(
   service: KubeJson,

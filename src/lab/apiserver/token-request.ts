@@ -2,9 +2,10 @@
 
 import { randomBytes } from 'node:crypto'
 import { invalidValue } from '../../api/kubernetes/validation/index.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import type { Tokens } from './auth.ts'
 import { invalid } from './errors.ts'
-import { type Fields, fieldsAt, isFields, type KubeJson, timestamp } from './object.ts'
+import { fieldsAt, type KubeJson, timestamp } from './object.ts'
 import type { Resource } from './resources.ts'
 
 const MIN_EXPIRATION_SECONDS = 600

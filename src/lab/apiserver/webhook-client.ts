@@ -1,7 +1,8 @@
 /** Calls webhooks as their WebhookClientConfig says (admissionregistration.k8s.io and apiextensions.k8s.io). */
 import { type RequestOptions, request } from 'node:https'
 import { formatJson, parseJson } from '../../adapters/system/json.ts'
-import { type Fields, fieldsAt, isFields, listAt } from './object.ts'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
+import { fieldsAt, listAt } from './object.ts'
 import type { Store } from './store.ts'
 
 /** Returns the URL to call instead of a Service's endpoints; undefined uses the endpoints. */

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { formatJson, parseJson } from '../../adapters/system/json.ts'
-import type { Fields } from './object.ts'
+import type { Fields } from '../../core/collections/fields.ts'
 import { createPki } from './pki.ts'
 
 /** Returns the fields of the review's `response` besides the uid. `httpStatus` sets the HTTP status instead. */

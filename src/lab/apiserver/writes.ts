@@ -2,6 +2,7 @@
  * Create, update and patch, of an object or of its status. A write is first computed as a `Change` and committed later.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
 import type { Cluster } from './cluster.ts'
 import { converts } from './conversion.ts'
@@ -17,7 +18,7 @@ import {
   notFound,
   unsupportedMediaType,
 } from './errors.ts'
-import { type Fields, isFields, type KubeJson, type Meta, nameSuffix, newUid, timestamp } from './object.ts'
+import { type KubeJson, type Meta, nameSuffix, newUid, timestamp } from './object.ts'
 import { jsonPatch, mergePatch, strategicMerge } from './patch.ts'
 import type { Resource } from './resources.ts'
 import { Entry } from './store.ts'
