@@ -138,6 +138,9 @@ export class Cluster {
   }
 }
 
+/** What the import and the rollout need of a cluster. */
+export type Target = Pick<Cluster, 'kubectl' | 'downNodes'>
+
 interface ConfigMap extends KubeObject {
   data?: Record<string, string>
 }

@@ -12,6 +12,7 @@ import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.
 import { shortList } from '../../src/core/text/words.ts'
 import type { Finding } from './checks.ts'
 import type { Cluster, ClusterState } from './cluster.ts'
+import { argsOf } from './k3s.ts'
 
 /** The options that run in the node agent, by their names in the values. */
 const OPTIONS = { keepConnections: 'keeping connections', avoidDeadNodes: 'avoiding dead nodes' }
@@ -125,9 +126,8 @@ function findIpvs({ nodes, pods, kubeProxy }: Evidence): DataPlane | undefined {
   const containers = pods.flatMap(({ spec }) => spec?.containers ?? []).filter(({ name }) => name === 'kube-proxy')
   const commandLines = [
     ...containers.map(({ command = [], args = [] }) => [...command, ...args].join(' ')),
-    ...nodes.map(({ metadata }) => metadata.annotations?.['k3s.io/node-args'] ?? ''),
+    ...nodes.map(node => argsOf(node).join(' ')),
   ]
-  // The annotation is JSON, in which flag and value can be two strings.
   const isIpvs = kubeProxy?.mode === 'ipvs' || commandLines.some(line => /proxy-mode\W+ipvs/.test(line))
   return isIpvs ? { kind: 'ipvs', message: 'kube-proxy is in IPVS mode' } : undefined
 }

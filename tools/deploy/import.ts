@@ -6,7 +6,7 @@ import { packTar } from 'modern-tar'
 import { LAYOUT, manifestOf, partsOf } from '../image/built.ts'
 import { blobPath } from '../image/layout.ts'
 import { step } from '../step.ts'
-import { architectureOf, type Cluster, type Node } from './cluster.ts'
+import { architectureOf, type Node, type Target } from './cluster.ts'
 import { type DeployedImages, IMAGES, NO_REGISTRY } from './images.ts'
 import { dataDirectoryOf } from './k3s.ts'
 
@@ -21,8 +21,6 @@ const NODE_CHECK_INTERVAL_MS = 5000
 
 export const referenceOf = (name: string, { registry = NO_REGISTRY, tag }: Partial<DeployedImages>): string =>
   `${registry}/${name}:${tag}`
-
-type Target = Pick<Cluster, 'kubectl' | 'downNodes'>
 
 interface Import {
   readonly tag: string

@@ -2,7 +2,7 @@
 import type { Node } from './cluster.ts'
 
 /** It has `--flag=value` as two words. */
-function argsOf({ metadata }: Node): string[] {
+export function argsOf({ metadata }: Node): string[] {
   return JSON.parse(metadata.annotations?.['k3s.io/node-args'] ?? '[]')
 }
 

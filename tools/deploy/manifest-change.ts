@@ -53,7 +53,7 @@ export async function manifestChange({ cluster, state, options }: Situation, run
 
 /** The settings that the checks need. */
 function asValues({ main, workloads }: Running): Values {
-  const controller = workloads.find(one => isComponent(one, 'controller'))
+  const controller = workloads.find(workload => isComponent(workload, 'controller'))
   return {
     loadBalancerClass: settingOf(podOf(main), 'lb-class'),
     speaker: { ignoreExcludeLB: isFlagOn(podOf(main), 'ignore-exclude-lb') },

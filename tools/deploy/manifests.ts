@@ -37,7 +37,7 @@ export const isOwn = ({ main }: Running): boolean => main.metadata.labels?.[OWNE
 /** What our manifests would lose or leave behind. */
 export function obstacleIn(running: Running): string | undefined {
   if (running.namespace !== NAMESPACE) return `the namespace is ${running.namespace}`
-  if (running.workloads.some(one => isComponent(one, 'return-path'))) return 'they have the node agent'
+  if (running.workloads.some(workload => isComponent(workload, 'return-path'))) return 'they have the node agent'
   for (const ours of readManifests(running).filter(isWorkload)) {
     const name = `${ours.kind} ${ours.metadata.name}`
     const live = counterpartOf(ours, running)
@@ -57,7 +57,7 @@ export function manifestsFor(running: Running, additions: Additions): KubeObject
     keepSettings(ours, counterpartOf(ours, running)!)
     addTo(ours, additions)
   }
-  const controller = workloads.find(one => isComponent(one, 'controller'))!
+  const controller = workloads.find(workload => isComponent(workload, 'controller'))!
   if (isOwn(running)) controller.spec.replicas = counterpartOf(controller, running)!.spec.replicas
   else if (additions.nodeCount === 1) controller.spec.replicas = 1
   const hasInterfaceList = partsOf(running.main).includes(`volume ${EXCLUDED_INTERFACES}`)

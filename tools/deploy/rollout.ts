@@ -1,8 +1,9 @@
 /** Waits for the new Pods. In an upgrade, `metallbctl status` is also good while the old ones run. */
+import { isPodReady, type PodResource } from '../../src/api/index.ts'
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { step } from '../step.ts'
 import { error, type Finding, warning } from './checks.ts'
-import { type Cluster, isReady, type Node, type Workload } from './cluster.ts'
+import { isReady, type Node, type Target, type Workload } from './cluster.ts'
 import { isWorkload } from './running.ts'
 
 const isRolling = ({ spec }: Workload) => spec.updateStrategy?.type !== 'OnDelete'
@@ -23,7 +24,7 @@ export function* checkRollout(objects: readonly KubeObject[], nodes: readonly No
   }
 }
 
-export async function waitForRollout(cluster: Cluster, objects: readonly KubeObject[], nodeCount: number) {
+export async function waitForRollout(cluster: Target, objects: readonly KubeObject[], nodeCount: number) {
   for (const workload of objects.filter(isWorkload).filter(isRolling)) {
     const { kind, metadata } = workload
     // Speakers are replaced one at a time.
@@ -42,12 +43,19 @@ export async function waitForRollout(cluster: Cluster, objects: readonly KubeObj
   }
 }
 
-/** A node that is off never confirms the end of its Pod, and Kubernetes replaces no other Pod until then. */
-async function deleteStuckPods(cluster: Cluster, { spec }: Workload): Promise<void> {
+/**
+ * A node that is off never confirms the end of its Pod, and Kubernetes replaces no other Pod until then. A Pod that is
+ * ready stays: a speaker also serves on a node that is not ready for another reason, such as its CNI.
+ */
+async function deleteStuckPods(cluster: Target, { spec }: Workload): Promise<void> {
+  const down = await cluster.downNodes()
+  if (down.length === 0) return
   const labels = Object.entries(spec.selector!.matchLabels!).map(pair => pair.join('='))
-  for (const node of await cluster.downNodes()) {
-    const scope = [`--selector=${labels.join()}`, `--field-selector=spec.nodeName=${node}`]
-    const deleted = await cluster.kubectl(['delete', 'pods', ...scope, '--force', '--output=name'])
-    for (const pod of deleted.match(/^pod\/.*/gm) ?? []) console.log(`\n  deleted ${pod}, because ${node} is not ready`)
+  const list = await cluster.kubectl(['get', 'pods', `--selector=${labels.join()}`, '--output=json'])
+  for (const pod of JSON.parse(list).items as PodResource[]) {
+    const node = pod.spec?.nodeName ?? ''
+    if (!down.includes(node) || isPodReady(pod)) continue
+    await cluster.kubectl(['delete', `pod/${pod.metadata.name}`, '--force', '--ignore-not-found'])
+    console.log(`\n  deleted pod/${pod.metadata.name}, because ${node} is not ready`)
   }
 }

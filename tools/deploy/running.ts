@@ -31,8 +31,8 @@ export function isComponent({ metadata: { labels = {} } }: KubeObject, component
 }
 
 export function findRunning(all: readonly Workload[]): Running | undefined {
-  const speakers = all.filter(one => isComponent(one, 'speaker'))
-  const candidates = speakers.length > 0 ? speakers : all.filter(one => isComponent(one, 'controller'))
+  const speakers = all.filter(workload => isComponent(workload, 'speaker'))
+  const candidates = speakers.length > 0 ? speakers : all.filter(workload => isComponent(workload, 'controller'))
   if (candidates.length > 1) {
     const names = candidates.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
     throw new Error(`MetalLB is installed more than once (${names.join(', ')}), and this command handles only one`)

@@ -14,7 +14,7 @@ import { releaseAt } from '../../../tools/deploy/installed.ts'
 import { parseOptions } from '../../../tools/deploy/options.ts'
 import { type ExecOptions, exec, shellLine } from '../../../tools/deploy/programs.ts'
 import { pullSecretArgs, pullSecretFor } from '../../../tools/deploy/pull-secret.ts'
-import { checkRollout } from '../../../tools/deploy/rollout.ts'
+import { checkRollout, waitForRollout } from '../../../tools/deploy/rollout.ts'
 import { LAYOUT } from '../../../tools/image/built.ts'
 import type { ImageConfig } from '../../../tools/image/dockerfile.ts'
 import { ImageLayout } from '../../../tools/image/layout.ts'
@@ -103,6 +103,25 @@ test('a rollout that would wait for a dead node is refused', () => {
   const objects = [{ kind: 'DaemonSet', metadata: { name: 'speaker' }, spec }]
   assert.deepEqual([...checkRollout(objects, HEALTHY.nodes)], [])
   assert.match([...checkRollout(objects, ONE_DEAD)][0]!.message, /would wait for node1/)
+})
+
+test('a rollout deletes the Pod of a node that is off, but no Pod that is ready', async () => {
+  const isServing = { off: 'False', 'without-cni': 'True', healthy: 'False' }
+  const items = Object.entries(isServing).map(([nodeName, status]) => ({
+    metadata: { name: `speaker-${nodeName}` },
+    spec: { nodeName },
+    status: { conditions: [{ type: 'Ready', status }] },
+  }))
+  const deletions: string[] = []
+  const kubectl = async ([verb, target]: readonly string[]) => {
+    if (verb === 'rollout' && deletions.length === 0) throw new Error('timed out')
+    if (verb === 'delete') deletions.push(target!)
+    return JSON.stringify({ items })
+  }
+  const spec = { selector: { matchLabels: { component: 'speaker' } } }
+  const objects = [{ kind: 'DaemonSet', metadata: { name: 'speaker' }, spec }]
+  await waitForRollout({ kubectl, downNodes: async () => ['off', 'without-cni'] }, objects, 3)
+  assert.deepEqual(deletions, ['pod/speaker-off'])
 })
 
 test('each node gets the images of its architecture, through the named busybox and its own ctr', async t => {
