@@ -155,6 +155,12 @@ guarantee('no-takeover', (breaks, holds) => {
     at(10.2, { kind: 'stall', node: third, ms: 600, delaysHeartbeats: true }),
   ])
   breaks('only a main thread has stalled', [gratuitous(10, second), stall(10.2, 600, false)])
+  const slowOwner = [
+    gratuitous(10, second),
+    at(10.2, { kind: 'stall', node: first, ms: 1500, delaysHeartbeats: false }),
+  ]
+  breaks("the owner's main thread has stalled", slowOwner)
+  holds('it has stalled where only memberlist detects failures', slowOwner, { closedPorts: ['heartbeats'] })
 })
 
 guarantee('no-withdrawal', (breaks, holds) => {

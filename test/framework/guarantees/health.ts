@@ -1,7 +1,7 @@
 /** The terms of bounds.md: which nodes are healthy, and which can serve a Service. */
 import { DESELECTS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import type { Header, WatchedService } from './history.ts'
+import { type Header, hasHeartbeats, type WatchedService } from './history.ts'
 import type { Moment } from './moments.ts'
 
 /** The node's speaker, if it has one, can tell and hear. */
@@ -94,10 +94,6 @@ function hasMajority(node: string, moment: Moment, nodes: readonly string[]): bo
 /** The node's watches may be dead or late, whether or not anything has changed. */
 export function mayMissChanges(node: string, { nodes, clockMs }: Moment): boolean {
   return clockMs < nodes[node]!.speakerView.currentAt
-}
-
-export function hasHeartbeats({ options: { without, closedPorts } }: Header): boolean {
-  return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
 }
 
 /** Ping is blocked, or no probe gets an answer. */

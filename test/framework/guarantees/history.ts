@@ -83,3 +83,7 @@ export function onlyChanges(record: Recorder): (key: string, observation: Observ
     last.set(key, text)
   }
 }
+
+export function hasHeartbeats({ options: { without, closedPorts } }: Header): boolean {
+  return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
+}

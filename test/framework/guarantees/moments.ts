@@ -1,6 +1,6 @@
 /** Replays a history: the state after each event, and at short intervals between events. */
 import { ActiveFaults } from '../faults/kinds.ts'
-import type { Event, History, Path } from './history.ts'
+import { type Event, type History, hasHeartbeats, type Path } from './history.ts'
 import { AT_START, type NodeState, nextNodeState } from './node-state.ts'
 
 const STEP_MS = 200
@@ -12,7 +12,7 @@ export interface Moment {
   /** A clock that stands still during stalls. Bounds are measured with it. */
   readonly clockMs: number
   readonly isStalled: boolean
-  /** The nodes whose heartbeats a stall may delay. */
+  /** The nodes that the others may miss because of a stall. */
   readonly lateNodes: readonly string[]
   readonly event?: Event
   readonly faults: ActiveFaults
@@ -45,9 +45,11 @@ export function momentsOf(history: History): Moment[] {
   const advance = (at: number, event?: Event) => {
     const current = stalls.filter(stall => at > stall.at - stall.ms && at <= stall.at)
     const isStalled = current.length > 0
-    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) =>
-      delaysHeartbeats ? (node ?? history.options.nodes) : [],
-    )
+    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => {
+      if (node === undefined) return delaysHeartbeats ? history.options.nodes : []
+      // Without heartbeats the others go by memberlist, which runs in the main thread.
+      return delaysHeartbeats || !hasHeartbeats(history) ? node : []
+    })
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
     const next = { ...last, at, clockMs, isStalled, lateNodes, event, ...changesBy(event, last) }
     last = {

@@ -1,16 +1,8 @@
 /** The guarantees about the paths that new connections can take. Only the simulation records these. */
 import { ENDS_PROGRAMS, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import {
-  canServe,
-  hasHeartbeats,
-  isGivenUp,
-  isHealthy,
-  isOutdated,
-  mayHaveWrongRules,
-  passesCheck,
-  reachesRouter,
-} from './health.ts'
+import { canServe, isGivenUp, isHealthy, isOutdated, mayHaveWrongRules, passesCheck, reachesRouter } from './health.ts'
+import { hasHeartbeats } from './history.ts'
 import { byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { canWithdraw } from './stops.ts'

@@ -1,7 +1,8 @@
 /** How long an address may be out of service. That depends on its protocol, and on what has failed. */
 import { ENDS_PROGRAMS, type Fault, type FaultKind, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import { blocksChecks, hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
+import { blocksChecks, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
+import { hasHeartbeats } from './history.ts'
 import { detectionMs, type Run, type Subject } from './judge.ts'
 import type { Moment } from './moments.ts'
 

@@ -1,7 +1,7 @@
 /** The guarantee that a node which must not announce an address does not. */
 import { boundMs } from './bounds.ts'
-import { hasHeartbeats, isOutdated, isResponsive, mayMissChanges, reachesRouter } from './health.ts'
-import type { WatchedService } from './history.ts'
+import { isOutdated, isResponsive, mayMissChanges, reachesRouter } from './health.ts'
+import { hasHeartbeats, type WatchedService } from './history.ts'
 import { announces, byNode, detectionMs, type Judge, LAG_MS, type Run, type Subject, settleMs } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { isFit, isInformed } from './owners.ts'
