@@ -6,6 +6,9 @@ guarantee('stops', (breaks, holds) => {
     const local = { protocol, policy: 'Local' } as const
     const simulated = { ...local, simulated: { addresses: 1 } }
     const excluded = during(20, 40, 'node-excluded', [first])
+    const deletedAt = (seconds: number) => [excluded, during(seconds, 50, 'node-deleted', [first])]
+    holds(`there is no Node object to label: ${protocol}`, deletedAt(10), { protocol })
+    breaks(`the Node object is deleted after it got the label: ${protocol}`, deletedAt(20.1), { protocol })
     breaks(`an excluded node goes on: ${protocol}`, [excluded], { protocol })
     holds(`it stops: ${protocol}`, [excluded, announced(20.5, second)], { protocol })
     holds(`it cannot know: ${protocol}`, [during(15, 45, 'api-unreachable', [first]), excluded], { protocol })

@@ -44,12 +44,13 @@ export function canWithdraw(node: string, address: string, { moments }: Run): bo
 
 function prohibitionsOf(node: string, service: WatchedService, run: Run): Prohibition[] {
   const { moments, options, simulated } = run
-  const knownFor = (ms: number, condition: (moment: Moment) => boolean) =>
-    throughout(moments, [ms, 0], moment => condition(moment) && !isOutdated(node, service, moment))
+  const knownFor = (ms: number, condition: (moment: Moment, index: number) => boolean) =>
+    throughout(moments, [ms, 0], (moment, i) => condition(moment, i) && !isOutdated(node, service, moment))
+  const isExcluded = hasLabel(node, 'node-excluded', run)
   const common = [
     {
       reason: 'it has the label that excludes it',
-      applies: knownFor(0, ({ faults }) => faults.hit(node, 'node-excluded')),
+      applies: knownFor(0, (_, i) => isExcluded[i]!),
     },
     {
       reason: 'it has no endpoint to send connections to',
@@ -63,6 +64,15 @@ function prohibitionsOf(node: string, service: WatchedService, run: Run): Prohib
     ...(options.requireMajority ? [{ reason: 'it is in a minority', applies: inMinority(node, run) }] : []),
     { reason: 'it is drained, and another node can serve it', applies: isRelieved(node, service, run) },
   ]
+}
+
+/** For each moment. A Node object that is deleted cannot get a label, but its speaker remembers those that it had. */
+function hasLabel(node: string, kind: 'node-excluded' | 'node-drained', { moments }: Run): boolean[] {
+  let isSet = false
+  return moments.map(({ faults }) => {
+    isSet = faults.hit(node, kind) && (isSet || !faults.hit(node, 'node-deleted'))
+    return isSet
+  })
 }
 
 /** For this Service, or for the one that shares its address. */
@@ -110,8 +120,8 @@ function heardBy(node: string, moment: Moment, run: Run): string[] {
 
 function isRelieved(node: string, service: WatchedService, run: Run): boolean[] {
   const { moments, options } = run
-  const isDrained = moments.map(
-    moment => moment.faults.hit(node, 'node-drained') && isInformed(node, service, moment, run),
+  const isDrained = hasLabel(node, 'node-drained', run).map(
+    (isSet, i) => isSet && isInformed(node, service, moments[i]!, run),
   )
   if (!isDrained.includes(true)) return isDrained
   const isSuccessor = options.nodes.map(other =>
