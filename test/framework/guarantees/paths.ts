@@ -73,7 +73,7 @@ function hasOnlyFaultsOn(dead: string, moment: Moment, { options, apiNode }: Run
   const works = (node: string) => isHealthy(node, moment) && passesCheck(node, moment)
   return (
     dead !== apiNode &&
-    !faults.has('api-unreachable', 'controller-killed') &&
+    !faults.has('api-unreachable', 'api-requests-fail', 'controller-killed') &&
     faults.all.every(({ kind, on }) => HARMLESS.includes(kind) || on.join() === dead) &&
     options.nodes.every(node => node === dead || works(node))
   )
