@@ -3,7 +3,7 @@ import { memoizedByName } from '../collections/memoized.ts'
 import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
 import { selects } from '../kubernetes/labels.ts'
 import type { Admitted } from './admission.ts'
-import type { ClusterState } from './cluster-state.ts'
+import { type ClusterState, lastKnownNode } from './cluster-state.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
 import { isPeerDown, reportsSessions } from './node-report.ts'
 
@@ -53,7 +53,7 @@ export class BgpPaths {
 /** Once for each state, because a cluster may have a BGPPeer for each of its nodes. */
 const peersOf = memoizedByName((node, state: ClusterState): ConfiguredPeer[] => {
   const { peers = [], otherPeers = [] } = state.config.bgp ?? {}
-  const labels = state.nodes.get(node)?.labels ?? {}
+  const labels = lastKnownNode(node, state)?.labels ?? {}
   return [...peers, ...otherPeers].filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
 })
 

@@ -5,7 +5,7 @@ import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
 import type { SharedRoute } from './bgp-sharing.ts'
-import type { ClusterState } from './cluster-state.ts'
+import { type ClusterState, lastKnownNode } from './cluster-state.ts'
 import { type Dependency, INDEPENDENT } from './dependency.ts'
 import { drainReason } from './drain.ts'
 import { eligibleNodes } from './eligibility.ts'
@@ -32,7 +32,7 @@ export function bgpPreference(
 ): BgpPreference {
   const preferences = preferencesIn(state)
   const rules = [...preferences.bgpHealth([admitted]), ...endpointRules(admitted, state)]
-  const drained = drainReason(state.nodes.get(node), state.options)
+  const drained = drainReason(lastKnownNode(node, state), state.options)
   if (shared === undefined && !rules.some(rule => rule(node)))
     return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }
   const paths = new BgpPaths(admitted, ads, state)

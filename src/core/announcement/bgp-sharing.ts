@@ -6,7 +6,7 @@ import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { eligibleNodes, objections } from './eligibility.ts'
+import { eligibleNodes, objectionsTo } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { type Choice, choose, preferencesIn } from './preferences.ts'
 import { candidatesOfAny, commonNodeRules, localSharersOf, type Sharer } from './sharing.ts'
@@ -70,7 +70,7 @@ export class SharedRoutes {
 
   /** This node counts without a session, so that its routes are ready when one comes up. */
   #possibleNodes(admitted: Admitted): string[] {
-    const { config, nodes, options } = this.#state
+    const { config } = this.#state
     const { service, pool } = admitted
     const serving = new Set(servingEndpoints(admitted, this.#state).map(({ nodeName }) => nodeName))
     if (serving.size === 0) return []
@@ -81,7 +81,7 @@ export class SharedRoutes {
     return ads
       .flatMap(ad => [...ad.nodes])
       .filter(name => !service.localTrafficPolicy || serving.has(name))
-      .filter(name => !nodes.has(name) || objections(nodes.get(name)!, options).length === 0)
+      .filter(name => objectionsTo(name, this.#state).length === 0)
       .filter(name => name === this.#node || paths.reachesRouter(name))
   }
 }

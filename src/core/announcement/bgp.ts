@@ -11,7 +11,7 @@ import { SharedRoutes } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
 import { leastPreferred } from './drain.ts'
-import { nodeReasons, objections } from './eligibility.ts'
+import { nodeReasons, objectionsTo } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { type AdvertisedPrefix, routeWarnings } from './route-warnings.ts'
 import { isExclusion, skippedByLabel } from './skipped.ts'
@@ -122,8 +122,7 @@ function reasonsAgainst(
   }
   const conflict = conflictOf(ads, pool)
   if (conflict !== undefined) reasons.push(conflict)
-  const itself = state.nodes.get(node)
-  if (itself !== undefined) reasons.push(...objections(itself, state.options))
+  reasons.push(...objectionsTo(node, state))
   const serving = servingEndpoints(admitted, state)
   if (service.localTrafficPolicy && !serving.some(({ nodeName }) => nodeName === node)) {
     const message = `externalTrafficPolicy is Local and no endpoint on node ${node} can serve`
@@ -140,11 +139,10 @@ function skipped(node: string, ads: readonly BgpAdvertisement[], state: ClusterS
   return other === undefined ? skippedByLabel([...new Set(ads.flatMap(ad => [...ad.nodes]))], node) : []
 }
 
-function* notExcluded(ads: readonly BgpAdvertisement[], { nodes, options }: ClusterState): Iterable<string> {
+function* notExcluded(ads: readonly BgpAdvertisement[], state: ClusterState): Iterable<string> {
   for (const ad of ads)
     for (const name of ad.nodes) {
-      const node = nodes.get(name)
-      if (node === undefined || !objections(node, options).some(isExclusion)) yield name
+      if (!objectionsTo(name, state).some(isExclusion)) yield name
     }
 }
 

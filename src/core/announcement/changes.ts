@@ -9,7 +9,7 @@ import { selectedKeys } from '../kubernetes/labels.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../kubernetes/service.ts'
 import { poolOf } from './admission.ts'
 import { mayShareRoutes } from './bgp-sharing.ts'
-import type { ClusterState } from './cluster-state.ts'
+import { type ClusterState, lastKnownNode } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
 import { ignoresStatusRecords, limitationOf } from './layer2-candidates.ts'
@@ -92,7 +92,7 @@ const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, 
  */
 function competitorsOf(node: string, state: ClusterState): string[] {
   const { config, nodes, members, absentSpeakers } = state
-  const isExcluded = nodes.get(node)?.labels[EXCLUDE_LABEL] !== undefined
+  const isExcluded = lastKnownNode(node, state)?.labels[EXCLUDE_LABEL] !== undefined
   const objects = members === undefined || isExcluded || mayShareRoutes(config) ? nodes.keys() : []
   const withAddresses = nodeAddressesIn(state).livingNodes.values()
   return [...objects, ...withAddresses, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
@@ -114,6 +114,7 @@ function isSameNode(name: string, a: ClusterState, b: ClusterState): boolean {
     a.members?.has(name) === b.members?.has(name) &&
     a.held?.has(name) === b.held?.has(name) &&
     a.absentSpeakers?.get(name) === b.absentSpeakers?.get(name) &&
+    a.deletedNodes?.get(name) === b.deletedNodes?.get(name) &&
     isSame(a.interfaces?.get(name), b.interfaces?.get(name), names => names) &&
     isSame(a.reports?.get(name), b.reports?.get(name), withoutPorts) &&
     isSame(a.nodes.get(name), b.nodes.get(name), node => withLabelsInUse(node, b.config))

@@ -13,6 +13,8 @@ export interface ClusterState {
   readonly config: Config
   /** Present Node objects by name. */
   readonly nodes: ReadonlyMap<string, Node>
+  /** The last state of Node objects that were deleted while this speaker ran. */
+  readonly deletedNodes?: ReadonlyMap<string, Node>
   /** Nodes whose speaker runs; undefined if membership is off and every Node counts. */
   readonly members: ReadonlySet<string> | undefined
   /** Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. */
@@ -48,6 +50,11 @@ export interface ClusterState {
   readonly isLeased?: ((address: Address) => boolean) | undefined
   readonly hash: Hash
   readonly options: AnnouncementOptions
+}
+
+/** A speaker outlives its Node object. The deletion must not bring traffic back to an excluded or drained node. */
+export function lastKnownNode(name: string, { nodes, deletedNodes }: ClusterState): Node | undefined {
+  return nodes.get(name) ?? deletedNodes?.get(name)
 }
 
 /** Nodes whose endpoints of one Service changed a moment ago. */

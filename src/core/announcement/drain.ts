@@ -2,7 +2,7 @@
 import { type Community, compareCommunities, formatCommunity } from '../config/index.ts'
 import { DRAIN_LABEL, type Node } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
-import type { AnnouncementOptions, ClusterState } from './cluster-state.ts'
+import { type AnnouncementOptions, type ClusterState, lastKnownNode } from './cluster-state.ts'
 
 /** "GRACEFUL_SHUTDOWN", RFC 8326 section 4.1. */
 const GRACEFUL_SHUTDOWN: Community = { kind: 'standard', parts: [65535, 0] }
@@ -33,6 +33,6 @@ export function drainReason(
 }
 
 /** For elections. Each node's own flag counts, so that speakers agree while a rollout changes it. */
-export function drainOf(node: string, { nodes, reports, options }: ClusterState): Reason | undefined {
-  return drainReason(nodes.get(node), reports?.get(node) ?? options)
+export function drainOf(node: string, state: ClusterState): Reason | undefined {
+  return drainReason(lastKnownNode(node, state), state.reports?.get(node) ?? state.options)
 }

@@ -6,7 +6,7 @@ import { annotationOf, EXCLUDE_LABEL, type Node } from '../kubernetes/service.ts
 import { followsLink } from '../link-prefix/index.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
-import type { AnnouncementOptions, ClusterState } from './cluster-state.ts'
+import { type AnnouncementOptions, type ClusterState, lastKnownNode } from './cluster-state.ts'
 import { servingEndpoints } from './endpoints.ts'
 
 export interface Eligibility extends Admitted, Candidates {
@@ -133,16 +133,14 @@ function lacksInterface(node: string, ads: readonly L2Advertisement[], published
 }
 
 /** Why a node is no candidate for any Service. */
-export function nodeReasons(name: string, { members, nodes, options }: ClusterState): Reason[] {
+export function nodeReasons(name: string, state: ClusterState): Reason[] {
+  const { members, nodes } = state
   const reasons: Reason[] = []
-  const node = nodes.get(name)
   const object = { kind: 'Node', name }
   if (members !== undefined && !members.has(name))
     reasons.push({ code: 'memberMissing', message: 'no live speaker on this node', object })
-  if (members === undefined && node === undefined)
-    reasons.push({ code: 'nodeMissing', message: 'no such node', object })
-  if (node !== undefined) reasons.push(...objections(node, options))
-  return reasons
+  if (members === undefined && !nodes.has(name)) reasons.push({ code: 'nodeMissing', message: 'no such node', object })
+  return [...reasons, ...objectionsTo(name, state)]
 }
 
 export type Exclusion = Reason<'nodeNetworkUnavailable' | 'nodeLabeledExcludeBalancers'>
@@ -166,6 +164,12 @@ export function objections({ name, networkUnavailable, labels }: Node, options: 
       field: 'metadata.labels',
     })
   return reasons
+}
+
+/** There are none against a node whose object has never been seen. */
+export function objectionsTo(name: string, state: ClusterState): Exclusion[] {
+  const node = lastKnownNode(name, state)
+  return node === undefined ? [] : objections(node, state.options)
 }
 
 /** Nodes that may be candidates: their speaker runs, and they are reachable and not excluded. */

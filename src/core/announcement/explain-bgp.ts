@@ -5,7 +5,7 @@ import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Admission } from './admission.ts'
 import { decideBgp } from './bgp.ts'
-import type { ClusterState } from './cluster-state.ts'
+import { type ClusterState, lastKnownNode } from './cluster-state.ts'
 import { admissionOf } from './explain.ts'
 import { reaches } from './route-warnings.ts'
 
@@ -68,7 +68,7 @@ function explainNode(admission: Admission, node: string, state: ClusterState): B
 export const asSeenBy = memoizedByName((node, state: ClusterState): ClusterState => {
   const { bgp } = state.config
   if (bgp === undefined) return state
-  const labels = state.nodes.get(node)?.labels ?? {}
+  const labels = lastKnownNode(node, state)?.labels ?? {}
   const peers = bgp.peers.filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
   const otherPeers = [...bgp.peers.filter(peer => !peers.includes(peer)), ...(bgp.otherPeers ?? [])]
   return { ...state, config: { ...state.config, bgp: { ...bgp, peers, otherPeers } } }

@@ -1,4 +1,5 @@
 export { CertificateNote } from './certificate-note.ts'
+export { rememberDeleted } from './known-nodes.ts'
 export * from './loader.ts'
 export * from './metrics.ts'
 export { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'

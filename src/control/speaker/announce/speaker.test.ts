@@ -257,7 +257,7 @@ test('a missing configuration is an error without retry', async () => {
   assert.equal(speaker.setConfig(undefined), 'error, no retry')
 })
 
-test('membership off: a deleted Node is forgotten', async () => {
+test('membership off: a deleted Node is no candidate', async () => {
   const setup = await announcing({ members: undefined })
   setup.kube.put(services, service('web', ['192.168.1.241'])) // node-c owns it
   await setup.settle()
@@ -265,6 +265,19 @@ test('membership off: a deleted Node is forgotten', async () => {
   setup.kube.remove(nodes, { name: 'node-c' })
   await setup.settle()
   assert.deepEqual(setup.responder.table, ['192.168.1.241'])
+})
+
+test('an excluded node stays excluded when its Node object is deleted, until it registers again', async () => {
+  const setup = await announcing()
+  setup.membership.set('node-a')
+  setup.kube.put(nodes, node('node-a', { labels: { [EXCLUDE_LABEL]: '' } }))
+  await setup.settle()
+  setup.kube.remove(nodes, { name: 'node-a' })
+  await setup.settle()
+  assert.deepEqual(setup.responder.table, [])
+  setup.kube.put(nodes, node('node-a'))
+  await setup.settle()
+  assert.deepEqual(setup.responder.table, ['192.168.1.240'])
 })
 
 test('a hundred endpoint updates that move nothing: one event, one update of the table', async () => {

@@ -311,6 +311,7 @@ export class SpeakerController implements Task {
     return {
       config,
       nodes: new Map(this.#nodes.nodes),
+      deletedNodes: this.#nodes.deleted,
       members: membership.members(),
       interfaces: membership.interfaces(),
       reports: membership.reports(),
