@@ -45,7 +45,7 @@ export class FakeClock implements Clock {
       const due = this.#first()
       if (due === undefined || due.due > end) break
       this.#timers = this.#timers.filter(timer => timer !== due)
-      this.#move(due.due)
+      this.#move(Math.max(this.#now, due.due))
       due.callback()
     }
     this.#move(end)
@@ -55,6 +55,12 @@ export class FakeClock implements Clock {
   advanceUntil(condition: () => boolean, limitMs: number): void {
     for (let ms = 0; ms < limitMs && !condition(); ms++) this.advance(1)
     if (!condition()) throw new Error(`the condition did not hold within ${limitMs} simulated ms`)
+  }
+
+  /** Advances the time as for a process without a processor: overdue timers run only at the end. */
+  stall(ms: number): void {
+    this.#move(this.#now + ms)
+    this.advance(0)
   }
 
   /** Changes the wall clock only, as NTP does. */

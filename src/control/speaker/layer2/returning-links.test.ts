@@ -60,6 +60,17 @@ test('without the API server the pause ends after the time of the search', () =>
   assert.deepEqual(responder.table, ['192.0.2.1'])
 })
 
+test('a stall does not count for the search of a speaker that has found no other', () => {
+  const { clock, responder, membership, setCarrier } = open()
+  setCarrier(false)
+  membership.setCutOff(true)
+  setCarrier(true)
+  clock.stall(SEARCH_MS)
+  assert.deepEqual(responder.table, ['192.0.2.1 eth1'])
+  clock.advance(SEARCH_MS)
+  assert.deepEqual(responder.table, ['192.0.2.1'])
+})
+
 test('a link does not resume before the speaker has decided again', async () => {
   const { clock, responder, speaker, layer2, addresses } = returned()
   speaker.isBusy = true

@@ -6,6 +6,8 @@ export const DURATIONS = {
   coldStart: SEARCH_MS,
   /** How long a node waits for the other speakers and the API server after a fault. Both may be gone for good. */
   search: SEARCH_MS,
+  /** A step that is this late shows a stall. Timers are always a little late. */
+  stall: 50,
   /** Speakers that are lost within this time of each other count as one loss, as in a partition. */
   oneLoss: 5000,
   /** Watches that are behind for this long have lost the API server. On a busy node they need seconds to open. */

@@ -18,6 +18,7 @@ import type {
 } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { type Conduct, conductOf, STARTING } from './conduct.ts'
+import { DURATIONS } from './durations.ts'
 import { type Effect, type Facts, type HoldDown, INITIAL, type Input } from './state.ts'
 import { nextStepMs, step } from './step.ts'
 
@@ -52,6 +53,7 @@ export class Lifecycle implements Task {
   readonly #subscriptions = new Subscriptions()
   #state = INITIAL
   #conduct = STARTING
+  #nextStepMs = Infinity
   /** Whether any node has passed the check of kube-proxy. In a cluster without one, a failed check is no fault. */
   #hasSeenKubeProxy = false
 
@@ -113,6 +115,7 @@ export class Lifecycle implements Task {
     if (state.holdDown.at !== this.#state.holdDown.at) this.#logHoldDown(state.holdDown)
     if (state.freshness.isOutdated !== before.isOutdated) this.#logFreshness(state.freshness.isOutdated)
     this.#state = state
+    this.#nextStepMs = nextMs
     this.#conduct = conductOf(state, facts)
     this.#alarm.set(nextMs === Infinity ? undefined : nextMs)
     this.#publish(before, this.#conduct) // first, so that the others never count on a node that is held
@@ -125,10 +128,13 @@ export class Lifecycle implements Task {
       this.#options
     const reports = membership.reports()
     this.#hasSeenKubeProxy ||= [...reports.values()].some(passesCheck)
+    const nowMs = clock.monotonic()
+    const lateMs = nowMs - this.#nextStepMs
     return {
       ...membership.peers(),
       minority: membership.minority?.(),
-      nowMs: clock.monotonic(),
+      nowMs,
+      stalledMs: lateMs >= DURATIONS.stall ? lateMs : 0,
       joined: membership.joined,
       links: interfaces.current(),
       hasLostAddress: hasLostAddress(),

@@ -4,6 +4,8 @@ import type { NetworkInterface, PeerFacts, Reannouncers } from '../../../ports/i
 /** What is observed now. All times here are monotonic milliseconds. */
 export interface Facts extends PeerFacts {
   readonly nowMs: number
+  /** How long this step is overdue, because the process had no processor. */
+  readonly stalledMs: number
   /** The first join has ended. */
   readonly joined: boolean
   /** By the count of `--require-majority`; undefined for a majority. */

@@ -11,6 +11,7 @@ const HEALTHY: Facts = {
   ...ALONE,
   isAnotherActive: true,
   nowMs: 0,
+  stalledMs: 0,
   joined: true,
   minority: undefined,
   links: [],

@@ -132,13 +132,15 @@ function nextContact(before: State, facts: Facts): Contact {
  */
 function nextPaused(before: State, facts: Facts): State['paused'] {
   const paused = new Map<string, number>()
+  // Having found nobody says nothing about the others if the speaker could not search.
+  const lostMs = facts.reach === 'none' ? facts.stalledMs : 0
   for (const link of facts.links) {
     const untilMs = before.paused.get(link.name)
     if (isolatesLink(facts, link)) paused.set(link.name, Infinity)
     else if (untilMs === undefined || (isUpToDate(facts) && !facts.hasUnconfirmedLoss)) continue
     else if (hasFoundOthers(before, facts) || isBack(link, before))
       paused.set(link.name, facts.nowMs + DURATIONS.search)
-    else if (facts.nowMs < untilMs) paused.set(link.name, untilMs)
+    else if (facts.nowMs < untilMs + lostMs) paused.set(link.name, untilMs + lostMs)
   }
   return paused
 }

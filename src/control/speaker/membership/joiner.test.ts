@@ -45,13 +45,24 @@ function subject(members: string[], reachable: string[] = [], refusing: string[]
   }
   /** Lines since the last call, as level and fields. */
   const logged = () => log.lines.splice(0).map(({ level, fields }) => ({ level, ...fields }))
-  return { joiner, present, during, logged, joined: () => joined, failures: () => failures }
+  return { clock, joiner, present, during, logged, joined: () => joined, failures: () => failures }
 }
 
 test('members and this node itself are not joined', async () => {
   const { joiner, during, joined } = subject(['10.0.0.2'], ['10.0.0.3'])
   joiner.discover(new Set([OWN, '10.0.0.2', '10.0.0.3']))
   assert.deepEqual([await during(5000), joined() > 0], [['10.0.0.3'], true])
+  joiner.stop()
+})
+
+test('a speaker that stalls at its start does not take itself for alone', async () => {
+  const { clock, joiner, during, joined } = subject([])
+  joiner.discover(new Set(['10.0.0.2']))
+  clock.stall(3000)
+  await during(1500)
+  assert.equal(joined(), 0)
+  await during(500)
+  assert.equal(joined(), 1)
   joiner.stop()
 })
 

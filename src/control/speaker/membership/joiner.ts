@@ -28,7 +28,7 @@ const DISCOVERY_MS = 5000
  * still run, but a node that refuses the connection has none. So `refusedRounds` rounds in a row that every node
  * refuses end the wait sooner.
  */
-const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3 }
+const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3, stepMs: 100 }
 const REFUSED = /ECONNREFUSED|connection refused/
 /** Time between rounds of joins. */
 const REJOIN_MS = { fast: 1000, usual: 5000 }
@@ -92,7 +92,7 @@ export class Joiner {
     this.#addresses = addresses
     if (before === undefined && !this.#joined) {
       this.#limit.cancel()
-      this.#limit = this.#options.clock.after(Math.max(ALONE.afterMs, this.#transferMs), () => this.#endWait())
+      this.#endWaitAfter(Math.max(ALONE.afterMs, this.#transferMs))
     }
     const fresh = [...addresses].some(address => !before?.has(address))
     if (fresh) this.#refusedRounds = 0
@@ -169,6 +169,14 @@ export class Joiner {
   get #pauseMs(): number {
     if (!this.#joined) return ALONE.againMs
     return this.#options.fast ? REJOIN_MS.fast : REJOIN_MS.usual
+  }
+
+  /** Counts in short steps, so that a stall of this process is not taken for silence of the others. */
+  #endWaitAfter(ms: number): void {
+    this.#limit = this.#options.clock.after(Math.min(ms, ALONE.stepMs), () => {
+      if (ms > ALONE.stepMs) this.#endWaitAfter(ms - ALONE.stepMs)
+      else this.#endWait()
+    })
   }
 
   #endWait(): void {
