@@ -66,17 +66,29 @@ const noUncaughtError: Judge = ({ event }) => (event?.kind === 'error' ? [event.
 /** The default of `--quiet-takeover`. */
 const QUIET_TAKEOVER_MS = 300_000
 
-function served(run: Run, { service, address }: Subject): Judge {
+/** Whether the owner is back from one of these faults, and may have left its clients with the node that took over. */
+function ownerReturnedFrom(kinds: readonly FaultKind[], address: string, run: Run): (moment: Moment) => boolean {
   const returns = run.moments.flatMap(({ event, clockMs }) =>
-    event?.kind === 'repair' && ['node-hangs', 'speaker-frozen', 'node-deleted'].includes(event.fault.kind)
-      ? event.fault.on.map(node => ({ node, clockMs }))
-      : [],
+    event?.kind === 'repair' && kinds.includes(event.fault.kind) ? event.fault.on.map(node => ({ node, clockMs })) : [],
   )
-  const hasOwnerReturned = (moment: Moment) =>
+  return moment =>
     returns.some(({ node, clockMs }) => {
       const agoMs = moment.clockMs - clockMs
       return agoMs >= 0 && agoMs < QUIET_TAKEOVER_MS && announces(node, address, moment)
     })
+}
+
+/** After a Node object was deleted, a client returns to the owner whenever it next asks for the address. */
+function brokenConnection(run: Run, { service, address }: Subject): (moment: Moment) => string[] {
+  const mayReturn = ownerReturnedFrom(service.protocol === 'layer2' ? ['node-deleted'] : [], address, run)
+  return moment => {
+    const isReset = moment.event?.kind === 'reset' && moment.event.address === address
+    return problemIf(isReset && !mayReturn(moment), 'an open connection broke')
+  }
+}
+
+function served(run: Run, { service, address }: Subject): Judge {
+  const hasOwnerReturned = ownerReturnedFrom(['node-hangs', 'speaker-frozen', 'node-deleted'], address, run)
   return moment => {
     const { faults, nodes, announcers, connects } = moment
     const able = run.options.nodes.filter(node => canServe(node, service, moment, run))
@@ -134,13 +146,12 @@ function undisturbed(run: Run, { service, address }: Subject): Judge {
       run.options.nodes.some(node => canServe(node, service, moment, run))
     )
   })
-  return ({ event, connects, paths }, i) => {
+  const breaksIn = brokenConnection(run, { service, address })
+  return (moment, i) => {
+    const { connects, paths } = moment
     if (!isCalm[i]) return undefined
     const hasFailingPath = paths[address]?.some(({ works }) => !works) ?? false
-    return [
-      ...problemIf(!connects[address] || hasFailingPath, 'a new connection failed'),
-      ...problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke'),
-    ]
+    return [...problemIf(!connects[address] || hasFailingPath, 'a new connection failed'), ...breaksIn(moment)]
   }
 }
 
@@ -184,9 +195,10 @@ function connectionsStay(run: Run, { service, address }: Subject): Judge {
   })
   const staysCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], (_, i) => isCalm[i]!)
   const isBack = byNode(run, node => hasRecovered(node, run, isCalm))
-  return ({ event }, i) => {
+  const breaksIn = brokenConnection(run, { service, address })
+  return (moment, i) => {
     if (!staysCalm[i] || !all.every(node => isBack[node]![i])) return undefined
-    return problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke')
+    return breaksIn(moment)
   }
 }
 

@@ -4,13 +4,13 @@ import { boundMs } from './bounds.ts'
 import { type Header, hasHeartbeats, type WatchedService } from './history.ts'
 import type { Moment } from './moments.ts'
 
+export function canRunSpeaker(node: string, { faults }: Moment): boolean {
+  return faults.runsPrograms(node) && !faults.hit(node, 'speaker-frozen', 'speaker-pending')
+}
+
 /** The node's speaker, if it has one, can tell and hear. */
-export function isResponsive(node: string, { faults, nodes, clockMs }: Moment): boolean {
-  return (
-    faults.runsPrograms(node) &&
-    !faults.hit(node, 'speaker-frozen', 'speaker-pending') &&
-    clockMs >= nodes[node]!.renumberedUntil
-  )
+export function isResponsive(node: string, moment: Moment): boolean {
+  return canRunSpeaker(node, moment) && moment.clockMs >= moment.nodes[node]!.renumberedUntil
 }
 
 /** The node's speaker can send the router a withdrawal. */

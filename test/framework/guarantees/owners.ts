@@ -205,14 +205,17 @@ export function noTakeover(run: Run, subject: Subject): Judge {
   }
 }
 
+/** For each moment: whether the node has had its link for long enough to catch up. */
+export function pastRejoining(node: string, { moments }: Run): boolean[] {
+  return throughout(moments, [boundMs('rejoining'), 0], ({ faults }) => !faults.hit(node, 'link-down'))
+}
+
 export function noWithdrawal(run: Run, subject: Subject): Judge {
   const { service, address } = subject
   const holds = establishedAnnouncers(run, subject)
   // The client does not see the successor if that cannot reach it.
   const isHidden = (node: string, { faults }: Moment) => faults.hasLink(node) && !faults.reach(node, 'client')
-  const hasRejoined = byNode(run, node =>
-    throughout(run.moments, [boundMs('rejoining'), 0], ({ faults }) => !faults.hit(node, 'link-down')),
-  )
+  const hasRejoined = byNode(run, node => pastRejoining(node, run))
   // A speaker that wakes has yet to detect the nodes that failed meanwhile, and leaves their addresses to them.
   const isAwake = (node: string, { faults }: Moment) => !faults.hit(node, 'node-hangs', 'speaker-frozen')
   const hasDetected = byNode(run, node =>

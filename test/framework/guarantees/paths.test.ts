@@ -18,6 +18,7 @@ guarantee('no-dead-route', (breaks, holds) => {
   const without = (seconds: number) => paths(seconds, [second, third], NODES, first)
   holds('the route of a dead node ends with the hold time', [dies, without(26.5)], bgp)
   breaks('it stays longer', [dies, without(28)], bgp)
+  holds('the node had lost its address before', [during(12, 13, 'address-lost', [first]), dies, without(26.5)], bgp)
   const returns = [
     ...dies,
     without(26),

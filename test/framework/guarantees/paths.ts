@@ -1,7 +1,7 @@
 /** The guarantees about the paths that new connections can take. Only the simulation records these. */
 import { ENDS_PROGRAMS, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, isGivenUp, isHealthy, isOutdated, mayHaveWrongRules, passesCheck, reachesRouter } from './health.ts'
+import { canRunSpeaker, canServe, isGivenUp, isHealthy, isOutdated, mayHaveWrongRules, passesCheck } from './health.ts'
 import { hasHeartbeats } from './history.ts'
 import { byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
@@ -10,8 +10,10 @@ import { canWithdraw } from './stops.ts'
 export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
   const { moments, options } = run
   const isInTouch = byNode(run, node => canWithdraw(node, address, run))
+  const isSilent = (node: string, moment: Moment) =>
+    !canRunSpeaker(node, moment) || !moment.faults.reach(node, 'router')
   const hasTimedOut = byNode(run, node =>
-    throughout(moments, [boundMs('hold-time'), 0], moment => !reachesRouter(node, moment)),
+    throughout(moments, [boundMs('hold-time'), 0], moment => isSilent(node, moment)),
   )
   /** For each node: the nodes that had a Pod and could serve when it last knew the Service. */
   const known = byNode(run, (): string[] => [])

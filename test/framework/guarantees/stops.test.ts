@@ -22,12 +22,28 @@ guarantee('stops', (breaks, holds) => {
   const sharerHasPod = at(0, { kind: 'endpoints', service: sharer.name, nodes: NODES })
   holds('the node announces it for the other Service', [sharerHasPod, endpoints(20)], { sharer })
 
+  const returns = [during(20, 30, 'link-down', [first]), announced(20), endpoints(22, second), announced(32, second)]
+  const local = { policy: 'Local', simulated: { addresses: 1 } } as const
+  holds(
+    'a returning node answers for an orphaned address until it has caught up',
+    [...returns, announced(30.5, first)],
+    local,
+  )
+  breaks('it does so beside the owner', [...returns, announced(30.5, first, second)], local)
+
   const majority = { requireMajority: true }
   const alone = during(20, 40, 'partition', [first], [second, third])
   breaks('a minority goes on', [alone], majority)
   holds('no majority is required', [alone])
   holds('BGP needs no majority', [alone], { ...majority, protocol: 'bgp' })
   holds('the node still hears another one', [during(20, 40, 'partition', [first], [second])], majority)
+  const inSteps = [during(10, 60, 'partition', [first], [second]), during(20, 60, 'partition', [first], [third])]
+  holds(
+    'only memberlist can drop a node that it reached through another',
+    [inSteps.flat(), announced(25, second)],
+    majority,
+  )
+  breaks('it goes on for longer than memberlist needs', inSteps, majority)
   const five = { ...majority, nodes: [...NODES, 'node4', 'node5'] }
   holds('it reaches the others through one', [during(20, 40, 'partition', [first], [second, third, 'node4'])], five)
   holds('it waits for the detection time', [alone, announced(23, second)], { ...majority, detectionSeconds: 3 })

@@ -4,7 +4,7 @@ import { isOutdated, isResponsive, mayMissChanges, reachesRouter } from './healt
 import { hasHeartbeats, type WatchedService } from './history.ts'
 import { announces, byNode, detectionMs, type Judge, LAG_MS, type Run, type Subject, settleMs } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
-import { isFit, isInformed } from './owners.ts'
+import { isFit, isInformed, pastRejoining } from './owners.ts'
 
 interface Prohibition {
   /** Follows "although". */
@@ -16,9 +16,7 @@ interface Prohibition {
 export function stops(run: Run, { service, address }: Subject): Judge {
   const prohibitions = byNode(run, node => prohibitionsOf(node, service, run))
   const canStop = byNode(run, node =>
-    service.protocol === 'bgp'
-      ? canWithdraw(node, address, run)
-      : run.moments.map(moment => isResponsive(node, moment)),
+    service.protocol === 'bgp' ? canWithdraw(node, address, run) : canStopAnswering(node, address, run),
   )
   return (moment, i) => {
     const forbidden = run.options.nodes.flatMap(node => {
@@ -30,6 +28,13 @@ export function stops(run: Run, { service, address }: Subject): Judge {
       .filter(({ node }) => announces(node, address, moment))
       .map(({ node, reason }) => `${node} announces it, although ${reason}`)
   }
+}
+
+/** For each moment. A node whose link returns does not wait for its watches if no other node answers. */
+function canStopAnswering(node: string, address: string, run: Run): boolean[] {
+  const hasRejoined = pastRejoining(node, run)
+  const isAlone = ({ announcers }: Moment) => announcers[address]?.join() === node
+  return run.moments.map((moment, i) => isResponsive(node, moment) && (hasRejoined[i]! || !isAlone(moment)))
 }
 
 /** For each moment: whether the router would get a withdrawal at once. TCP waits longer after an interruption. */
@@ -85,13 +90,22 @@ function inMinority(node: string, run: Run): boolean[] {
   const { moments, options, simulated } = run
   const isVoter = byNode(run, other => countsAsVoter(other, node, run))
   const memberlistMs = boundMs('served') + options.nodes.length * boundMs('unconfirmed')
-  const noticeMs = (hasHeartbeats(run) ? detectionMs(run) : memberlistMs) + (simulated ? 0 : LAG_MS)
-  return throughout(moments, [noticeMs, 0], (moment, i) => {
+  const isMinority = moments.map((moment, i) => {
     const heard = heardBy(node, moment, run)
     const voters = options.nodes.filter(other => heard.includes(other) || isVoter[other]![i])
     const isOutvoted =
       2 * heard.length < voters.length || (2 * heard.length === voters.length && heard[0] !== voters[0])
     return isOutvoted && isResponsive(node, moment) && !moment.faults.hit(node, 'address-lost')
+  })
+  const lastsFor = (ms: number) => throughout(moments, [ms + (simulated ? 0 : LAG_MS), 0], (_, i) => isMinority[i]!)
+  const byHeartbeats = lastsFor(detectionMs(run))
+  // Only memberlist can drop a speaker that the node has heard through others.
+  let indirectUntilMs = 0
+  return lastsFor(memberlistMs).map((byMemberlist, i) => {
+    const moment = moments[i]!
+    const isIndirect = (other: string) => other !== node && !moment.faults.routes(other, node)
+    if (heardBy(node, moment, run).some(isIndirect)) indirectUntilMs = moment.clockMs + memberlistMs
+    return hasHeartbeats(run) && moment.clockMs >= indirectUntilMs ? byHeartbeats[i]! : byMemberlist
   })
 }
 
