@@ -128,7 +128,7 @@ const GUARANTEES: [name: string, where: string, ours: Partial<Measurement>, fail
   ['a failover of 7 s with policy Cluster', 'workers hang', withCluster(failing(7)), /served-hang/],
   ['a dead Pod that `ha` uses for 9 s', 'workers hang', { ...HA, ...withCluster(failing(9, 3)) }, /avoided-hang/],
   ['a dead Pod behind an ingress', 'behind-ingress power-loss', behindIngress(45)],
-  ['the same for 8 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(8) }, /ingress allows 7 s/],
+  ['the same for 9 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(9) }, /ingress allows 8 s/],
   ['one failure while the API server restarts', 'two-nodes api-restart', local(0.1), /undisturbed/],
   ['resets by the default fail-back', 'workers hang return', RESET],
   ['resets with `ha` when the node returns', 'workers hang return', { ...HA, ...RESET }, /5 open connections/],
