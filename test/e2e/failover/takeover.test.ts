@@ -19,7 +19,8 @@ describe('a graceful restart of the owner', { skip }, () => {
   let owner: string
 
   before(async () => {
-    lab = await startLab({ name: 'takeover' })
+    // A responder that has no processor for 80 ms counts as dead, and then two nodes reply.
+    lab = await startLab({ name: 'takeover', sysNice: true })
     await lab.apply(DEMO_MANIFEST + SIX)
     address = await addressOf(lab, 'web')
     await allAreActive()
