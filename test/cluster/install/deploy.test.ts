@@ -22,7 +22,7 @@ import { commandsOf } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
-import { NewConnections } from '../../framework/traffic/new-connections.ts'
+import { NewConnections, request } from '../../framework/traffic/new-connections.ts'
 import { until } from '../../framework/until.ts'
 import { ECHO_CONTAINER, serviceYaml, webServers, workloadYaml } from '../../framework/workloads/index.ts'
 import {
@@ -128,7 +128,10 @@ describe('npm run deploy', () => {
     const containers = [{ ...ECHO_CONTAINER, image: `${repository}:${tag}` }]
     await apply(workloadYaml('DaemonSet', 'echo', { containers }) + serviceYaml('echo', 'echo'))
     await kubectl('rollout', 'status', '--namespace=default', 'daemonset/echo')
-    const open = await OpenConnections.open(client, await addressesOf('echo'), 30)
+    const addresses = await addressesOf('echo')
+    // kube-proxy refuses connections until it has the endpoints.
+    await until(async () => (await request(addresses[0]!)) === 'answered', 'the Service to answer')
+    const open = await OpenConnections.open(client, addresses, 30)
     t.after(() => open.close())
     process.env.METALLB_BUILD_VERSION = 'next' // gives the images another tag
     await mustDeploy(t)
