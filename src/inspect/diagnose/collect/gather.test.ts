@@ -355,3 +355,19 @@ test('a loss at an owner whose speaker is silent is located too', async () => {
   await gatherAbout(live, 'default/web', 'never', {})
   assert.ok(asked('speaker-n2').includes(`${PROBE}?${WEB}`))
 })
+
+test('a ping without a reply is no loss while a speaker is silent, whose node may have got the reply', async () => {
+  const client = '198.51.100.7'
+  const { live, speakers } = running()
+  const { podAnswer } = live
+  live.podAnswer = (pod, path) => {
+    const node = pod.name.replace('speaker-', '')
+    if (path.includes('trace=')) return { node, sightings: [], requests: [], found: [], counted: [], macs: [] }
+    if (path.includes('ping=')) return { node, attempts: [], pings: [{ host: client, address: IP, id: 1, ownId: 2 }] }
+    return podAnswer(pod, path)
+  }
+  const lostPings = async () => (await gatherAbout(live, 'default/web', 'never', { client })).probes?.roundTrips?.length
+  assert.equal(await lostPings(), 1)
+  speakers.views = VIEWS.slice(0, 2)
+  assert.equal(await lostPings(), 0)
+})

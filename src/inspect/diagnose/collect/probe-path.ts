@@ -154,7 +154,7 @@ async function sendOverLink(from: string, routes: readonly ClientRoute[], limits
 async function testFromOutside(round: Round, probes: Probes): Promise<Probes> {
   const {
     client,
-    answers: { views },
+    answers: { views, silent },
     cluster,
   } = round.subject
   const announcing = announcingNodes(round.subject)
@@ -176,7 +176,7 @@ async function testFromOutside(round: Round, probes: Probes): Promise<Probes> {
     }),
   )
   const traces = await round.stop()
-  const trips = roundTripsOf(pinged.flat(), traces, announcing)
+  const trips = roundTripsOf(pinged.flat(), traces, [...announcing, ...silent.map(({ node }) => node)])
   return {
     ...probes,
     traced: [...probes.traced!, ...round.follow(spoofed.flat(), traces)],

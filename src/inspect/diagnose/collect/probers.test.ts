@@ -84,3 +84,9 @@ test('a client is pinged, and with layer 2 also the gateway behind which it is',
   assert.deepEqual(pinged(aView('n1', { layer2: true })), [client])
   assert.deepEqual(pinged(aView('n1', { bgp: true }), '192.0.2.1'), [client])
 })
+
+test('an interim owner pings nobody, because the replies go to the node whose speaker is absent', () => {
+  const view = aView('n1', { layer2: true })
+  const interim = { ...view, verdict: { ...view.verdict!, role: 'Interim' as const } }
+  assert.deepEqual(hostsToPing(answers[0]!, '198.51.100.7', [interim]), [])
+})

@@ -160,12 +160,13 @@ export function spoofedSources(
 
 /**
  * Whom an announcing node pings from the Service's address: the client, and with layer 2 the gateway on the link of the
- * address. The return path sends replies by another route than a ping would take.
+ * address. The return path sends replies by another route than a ping would take. Replies to an interim owner would go
+ * to the node whose speaker is absent, where no trace sees them.
  */
 export function hostsToPing(answer: ProbeAnswer, client: string | undefined, views: readonly ServiceView[]): string[] {
   const { node, neighbors, reach = [], hasReturnPath } = answer
-  const view = views.find(one => one.node === node)
-  if (view === undefined || !isAnnouncing(view) || hasReturnPath) return []
+  const view = views.find(view => view.node === node)
+  if (view === undefined || !isAnnouncing(view) || hasReturnPath || view.verdict!.role === 'Interim') return []
   const clients = client === undefined ? [] : [client]
   if (!view.verdict!.layer2.announces) return clients
   // An address outside the nodes' subnets is for the gateway's link, unless the L2Advertisement names interfaces.

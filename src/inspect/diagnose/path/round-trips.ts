@@ -17,13 +17,13 @@ export interface RoundTrip {
 export function roundTripsOf(
   pings: readonly (AddressPing & { readonly node: string })[],
   traces: readonly TraceAnswer[],
-  announcing: readonly string[],
+  possibleReceivers: readonly string[],
 ): RoundTrip[] {
   const arrivals = traces.flatMap(({ node, sightings }) =>
     sightings.filter(({ isOutgoing }) => !isOutgoing).map(packet => ({ ...packet, node })),
   )
   const repliesTo = (id: number) => arrivals.filter(packet => packet.id === id && packet.kind === 'echoReply')
-  const isWatched = announcing.every(node =>
+  const isWatched = possibleReceivers.every(node =>
     traces.some(trace => trace.node === node && !trace.isBypassed && !trace.isIncomplete),
   )
   return pings.flatMap(({ node, host, address, id, ownId }) => {
