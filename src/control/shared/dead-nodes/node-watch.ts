@@ -1,6 +1,7 @@
 /** Keeps the report of the nodes that have failed. */
 import type { FailureDetector, Logger, Members, Timer } from '../../../ports/index.ts'
 import { MissingNodes, type MissingNodesOptions, type NodeVerdict, silenceMsOf } from '../node-verdict/index.ts'
+import { afterRunningFor } from '../running-time.ts'
 import { isDueForRenewal, type Report } from './report.ts'
 
 export interface NodeWatchOptions extends MissingNodesOptions {
@@ -14,10 +15,6 @@ const OP = 'fastEndpointRemoval'
 const SHUTDOWN_MS = 1500
 /** A node that is back at the very end of the delay needs this long to answer. */
 const ANSWER_MS = 200
-/** The delay is counted in steps, so that a pause of this node is not taken for the other's silence. */
-const STEP_MS = 100
-/** On a busy node each step is a little late, and counts in full up to this time. */
-const MAX_STEP_MS = 300
 
 export class NodeWatch {
   /** A node that is back within this time is not reported, unless it shuts down. */
@@ -61,17 +58,12 @@ export class NodeWatch {
   /** Probes go on meanwhile, and an answer ends the wait. */
   #reportAfter(remainingMs: number, node: string, failure: NodeVerdict): void {
     const { clock, membership } = this.#options
-    if (remainingMs > 0) {
-      const startMs = clock.monotonic()
-      const timer = clock.after(Math.min(STEP_MS, Math.ceil(remainingMs)), () => {
-        const elapsedMs = Math.min(clock.monotonic() - startMs, MAX_STEP_MS)
-        this.#reportAfter(remainingMs - elapsedMs, node, failure)
-      })
-      this.#waiting.set(node, timer)
-      return
+    const reportUnlessAlive = (): void => {
+      this.#waiting.delete(node)
+      if (membership.livenessOf(node) !== 'alive') this.#report(node, failure)
     }
-    this.#waiting.delete(node)
-    if (membership.livenessOf(node) !== 'alive') this.#report(node, failure)
+    if (remainingMs > 0) this.#waiting.set(node, afterRunningFor(clock, remainingMs, reportUnlessAlive))
+    else reportUnlessAlive()
   }
 
   #endWait(node: string): void {

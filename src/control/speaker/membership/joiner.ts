@@ -1,5 +1,6 @@
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, Logger, Random, Timer } from '../../../ports/index.ts'
+import { afterRunningFor } from '../../shared/running-time.ts'
 
 export interface JoinerOptions {
   readonly own: Address
@@ -28,7 +29,7 @@ const DISCOVERY_MS = 5000
  * still run, but a node that refuses the connection has none. So `refusedRounds` rounds in a row that every node
  * refuses end the wait sooner.
  */
-const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3, stepMs: 100 }
+const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3 }
 const REFUSED = /ECONNREFUSED|connection refused/
 /** Time between rounds of joins. */
 const REJOIN_MS = { fast: 1000, usual: 5000 }
@@ -92,7 +93,8 @@ export class Joiner {
     this.#addresses = addresses
     if (before === undefined && !this.#joined) {
       this.#limit.cancel()
-      this.#endWaitAfter(Math.max(ALONE.afterMs, this.#transferMs))
+      const waitMs = Math.max(ALONE.afterMs, this.#transferMs)
+      this.#limit = afterRunningFor(this.#options.clock, waitMs, () => this.#endWait())
     }
     const fresh = [...addresses].some(address => !before?.has(address))
     if (fresh) this.#refusedRounds = 0
@@ -169,14 +171,6 @@ export class Joiner {
   get #pauseMs(): number {
     if (!this.#joined) return ALONE.againMs
     return this.#options.fast ? REJOIN_MS.fast : REJOIN_MS.usual
-  }
-
-  /** Counts in short steps, so that a stall of this process is not taken for silence of the others. */
-  #endWaitAfter(ms: number): void {
-    this.#limit = this.#options.clock.after(Math.min(ms, ALONE.stepMs), () => {
-      if (ms > ALONE.stepMs) this.#endWaitAfter(ms - ALONE.stepMs)
-      else this.#endWait()
-    })
   }
 
   #endWait(): void {
