@@ -1,4 +1,5 @@
 /** What the page receives after the first model: the rows that changed. */
+import { isFields } from '../../core/collections/fields.ts'
 import type { Model, Rows } from './model.ts'
 
 export type Changes = {
@@ -34,8 +35,4 @@ function isSame(before: unknown, after: unknown): boolean {
   if (!isFields(before) || !isFields(after)) return false
   const [old, now] = [Object.keys(before), Object.keys(after)]
   return old.length === now.length && now.every(field => isSame(before[field], after[field]))
-}
-
-function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null
 }
