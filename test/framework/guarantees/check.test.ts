@@ -227,8 +227,13 @@ guarantee('undisturbed', (breaks, holds) => {
   breaks('a connection breaks without the controller', [during(35, 45, 'controller-killed'), reset])
   breaks('one new connection fails', [connects(40, false), connects(40.4, true)])
   holds('a connection breaks with a link', [during(35, 45, 'link-down', [third]), reset])
-  holds("the client returns after the owner's Node was deleted", [during(1, 2, 'node-deleted', [first]), reset])
-  breaks('another Node was deleted', [during(1, 2, 'node-deleted', [third]), reset])
+  const nextHop = (seconds: number, via: string) =>
+    at(seconds, { kind: 'paths', address, paths: [{ via, works: true }] })
+  const deletion = during(1, 2, 'node-deleted', [first])
+  const returns = [nextHop(1, second), nextHop(40, first), reset]
+  holds("the client returns after the owner's Node was deleted", [deletion, returns])
+  breaks('the client was back already', [deletion, nextHop(3, first), reset])
+  breaks('another Node was deleted', [during(1, 2, 'node-deleted', [third]), returns])
 })
 
 guarantee('connections-stay', (breaks, holds) => {

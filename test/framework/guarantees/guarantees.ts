@@ -81,9 +81,12 @@ function ownerReturnedFrom(kinds: readonly FaultKind[], address: string, run: Ru
 /** After a Node object was deleted, a client returns to the owner whenever it next asks for the address. */
 function brokenConnection(run: Run, { service, address }: Subject): (moment: Moment) => string[] {
   const mayReturn = ownerReturnedFrom(service.protocol === 'layer2' ? ['node-deleted'] : [], address, run)
+  const nextHopAt = (moment: Moment | undefined) => moment?.paths[address]?.[0]?.via
+  const hasJustMoved = (moment: Moment) =>
+    nextHopAt(moment) !== nextHopAt(run.moments.findLast(({ clockMs }) => clockMs < moment.clockMs))
   return moment => {
     const isReset = moment.event?.kind === 'reset' && moment.event.address === address
-    return problemIf(isReset && !mayReturn(moment), 'an open connection broke')
+    return problemIf(isReset && !(mayReturn(moment) && hasJustMoved(moment)), 'an open connection broke')
   }
 }
 
