@@ -214,6 +214,7 @@ const PREFERRED = '200 64500:7'
 
 for (const [name, example, expected] of [
   ['a labelled node', { nodes: withNode({ labels: { 'metallb.io/drain': '' } }) }, DRAINED],
+  ['its Node is deleted', { nodes: [], deletedNodes: withNode({ labels: { 'metallb.io/drain': '' } }) }, DRAINED],
   ['a label that says false', { nodes: withNode({ labels: { 'metallb.io/drain': 'false' } }) }, PREFERRED],
   ['a cordoned node', { nodes: withNode({ unschedulable: true }) }, PREFERRED],
   ['a cordoned node, where that drains', { nodes: withNode({ unschedulable: true }), drainCordoned: true }, DRAINED],

@@ -79,6 +79,7 @@ export interface Scenario {
   /** The usable interfaces that each node publishes. */
   interfaces?: Record<string, string[]>
   nodes?: Node[]
+  deletedNodes?: Node[]
   ads?: L2Advertisement[]
   pools?: Pool[]
   ignoreExcludeLb?: boolean
@@ -100,6 +101,7 @@ export function aClusterState(scenario: Scenario = {}): ClusterState & { service
     service,
     config: { pools: scenario.pools ?? [aPool()], l2Advertisements: ads },
     nodes: new Map(nodes.map(node => [node.name, node])),
+    deletedNodes: new Map(scenario.deletedNodes?.map(node => [node.name, node])),
     members: members && new Set(members),
     interfaces: new Map(Object.entries(scenario.interfaces ?? {}).map(([node, names]) => [node, new Set(names)])),
     endpointsOf: key => (Array.isArray(endpoints) ? endpoints : (endpoints[key] ?? [])),
