@@ -116,8 +116,8 @@ export const BGP: readonly Fault[] = [
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
     ...routed,
     // Sometimes the router still answers the node's OPEN. The node then counts the session as established, and sees
-    // only that its later segments are lost.
-    says: /TTL security|does not acknowledge the node's TCP segments/,
+    // only that its later segments are lost. The router keeps that connection after the node has given it up.
+    says: /TTL security|does not acknowledge the node's TCP segments|closes its connection at once/,
     advises: /metallb\.io\/ttl-security/,
   },
   {

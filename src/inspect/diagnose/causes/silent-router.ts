@@ -23,6 +23,12 @@ const NOT_DIRECT = {
   test: 'the neighbor has no eBGP multihop',
 }
 
+/** A router with TTL security also drops the segments with which the node ends a connection. */
+const OLDER_CONNECTION = {
+  cause: `it still has an older connection with the node, for example because the BGPPeer lacks ${TTL_SECURITY}`,
+  test: 'it is in OpenSent, OpenConfirm or Established',
+}
+
 /** `all`: the sessions of every node. */
 export function whySilent(session: Session, all: readonly Session[]): Details {
   const { test, state, annotations } = session
@@ -263,9 +269,7 @@ function heldBack(session: Session): Details {
     candidates: [
       { cause: 'the neighbor is disabled, or waits after an error', test: 'it is idle' },
       { cause: `it expects another local address than spec.peerAddress of BGPPeer ${peer}`, test: 'it is active' },
-      session.reach?.gateway === undefined
-        ? { cause: 'it still has an older session with the node', test: 'it is established' }
-        : NOT_DIRECT,
+      session.reach?.gateway === undefined ? OLDER_CONNECTION : NOT_DIRECT,
     ],
   }
 }
