@@ -23,7 +23,8 @@ export async function openApt(architecture: string, folder: string): Promise<Dow
   // apt only warns of an unreachable source, and later says that the package does not exist.
   const [warning] = /Failed to fetch.*/.exec((await apt('update')).stderr) ?? []
   return async (...packages) => {
-    await apt('download', ...packages).catch(error => {
+    // For a bare name, apt 3 takes the package of another architecture if there is none of this one.
+    await apt('download', ...packages.map(name => `${name}:${architecture}`)).catch(error => {
       throw warning ? new Error(`${error.message} after a warning (${warning})`) : error
     })
   }
