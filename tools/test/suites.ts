@@ -10,7 +10,9 @@ const unit = files('src/**/*.test.ts', 'test/{contract,framework,fuzz,robustness
 const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts', 'test/faults/*.test.ts')]
 
 /** These need Helm, Prometheus, actionlint or upstream's charts. */
-const withPrograms = files('test/contract/**/{helm*,operator-helm,monitoring,newest-upstream,workflows}.test.ts')
+const withPrograms = files(
+  'test/contract/**/{deploy-switch,helm*,operator-helm,monitoring,newest-upstream,workflows}.test.ts',
+)
 /** These simulate whole clusters. */
 const simulations = files(
   'test/simulation/cases/*.test.ts',
