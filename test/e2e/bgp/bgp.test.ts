@@ -116,7 +116,9 @@ describe('BGP to a router with FRR', { skip }, () => {
       waitFor(async () => (await metallbctl(lab, ['status'])).text.includes(text), `status to say "${text}"`, 30_000)
     await says('for up to 2.1 s (BFD)')
     const timers = lab.plan.nodes.map(({ address }) => `neighbor ${address} timers 10 30`)
-    await frr.ask('configure terminal', 'router bgp 64513', ...timers)
+    // FRR 10.3 refuses a neighbor whose BFD session has gone down.
+    const withoutBfd = lab.plan.nodes.map(({ address }) => `no neighbor ${address} bfd`)
+    await frr.ask('configure terminal', 'router bgp 64513', ...timers, ...withoutBfd)
     await lab.apply(BGP_GUIDE.replace('bfdProfile: fast', "bfdProfile: ''").replace('holdTime: 9s', 'holdTime: 90s'))
     await says('for up to 30 s (negotiated hold time, no BFD)')
   })
