@@ -220,6 +220,8 @@ guarantee('no-fail-back', (breaks, holds) => {
   const returns = [during(20, 50, 'reboot', [first]), announced(21, second), announced(55, first)]
   breaks('the address returns after a reboot', returns, { noFailBack: true })
   holds('no controller ran meanwhile', [during(19, 60, 'controller-killed'), ...returns], { noFailBack: true })
+  holds('API requests failed meanwhile', [during(19, 60, 'api-requests-fail'), ...returns], { noFailBack: true })
+  breaks('they failed only after the record', [during(45, 60, 'api-requests-fail'), ...returns], { noFailBack: true })
 })
 
 guarantee('undisturbed', (breaks, holds) => {

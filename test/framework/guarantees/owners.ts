@@ -102,19 +102,21 @@ export function noFailBack(run: Run, subject: Subject): Judge {
   const runningIn = ({ faults }: Moment) =>
     options.nodes.filter(node => faults.hasLink(node) && faults.runsPrograms(node))
   // The announcer is only the interim owner beside a node that runs without its speaker, or if it has lost most nodes.
-  const isSoleOwner = byNode(run, owner =>
+  const getsRecorded = byNode(run, owner =>
     throughout(
       moments,
       [boundMs('recorded'), 0],
       moment =>
         moment.announcers[address]?.join() === owner &&
+        // The record takes two writes, each of which may fail any number of times.
+        !moment.faults.has('api-requests-fail') &&
         2 * runningIn(moment).length >= options.nodes.length &&
         runningIn(moment).every(node => isHealthy(node, moment)),
     ),
   )
   let recorded: string | undefined
   return (moment, i) => {
-    const owner = options.nodes.find(node => isRecorded[node]![i] && (node === recorded || isSoleOwner[node]![i]))
+    const owner = options.nodes.find(node => isRecorded[node]![i] && (node === recorded || getsRecorded[node]![i]))
     recorded = owner
     return owner === undefined
       ? undefined
