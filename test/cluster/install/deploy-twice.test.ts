@@ -2,18 +2,12 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { addressesOf, apply, kubectl, NAMESPACE, reach, shell } from '../../framework/kubernetes/cluster.ts'
-import { until } from '../../framework/until.ts'
 import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { deploy, mustDeploy, prepareNodes, releaseValues } from './deploy-command.ts'
 
 const ADDRESSES = { first: '192.168.10.200', second: '192.168.10.201' }
 
-before(async () => {
-  await prepareNodes()
-  // A new node loses its not-ready taint some seconds after it is ready, and the command refuses to install until then.
-  const taints = () => kubectl('get', 'nodes', '--output', 'jsonpath={.items[*].spec.taints}')
-  await until(async () => !(await taints()).includes('not-ready'), 'the node to lose its not-ready taint')
-})
+before(prepareNodes)
 
 test('the second run leaves a pool that kubectl edit has widened, and both Services answer', async t => {
   await apply(webServers('web') + serviceYaml('first', 'web'))

@@ -1,7 +1,16 @@
 /** Starts and removes a Kubernetes cluster in the network of a lab. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { buildNetwork, inside, labDirectory, type Plan, planLab, run, tearDown } from '../../../../src/lab/index.ts'
+import {
+  buildNetwork,
+  inside,
+  labDirectory,
+  must,
+  type Plan,
+  planLab,
+  run,
+  tearDown,
+} from '../../../../src/lab/index.ts'
 import { kubernetesDaemons, PATH } from '../../programs.ts'
 import { until } from '../../until.ts'
 import { removeCgroup, setFrozen } from './cgroups.ts'
@@ -72,6 +81,9 @@ export async function startCluster(options: ClusterOptions, archives: readonly s
     if (isLikeK3s) await components.startFirewall(node)
   }
   await kubectl('the default service account', 'get', 'serviceaccount', 'default')
+  // The controller manager removes this taint some seconds after a node is ready.
+  const taints = () => must([...onClient(options), 'kubectl', 'get', 'nodes', '--output=jsonpath={..taints}'])
+  await until(async () => !(await taints()).includes('not-ready'), 'the nodes to lose their not-ready taint')
 }
 
 export async function startRuntime(node: Node, archives: readonly string[], podMtu?: number): Promise<void> {
