@@ -7,7 +7,7 @@ export type Tier = (typeof TIERS)[number]
 
 /**
  * The runner says what the part needs. The minutes are measured on two cores, with the programs installed. A slow
- * processor can take 1.6 times as long.
+ * processor can take 1.8 times as long.
  */
 type Row = readonly [name: string, tier: Tier, minutes: number | undefined, runner: `${RunnerName}${string}`]
 
@@ -17,9 +17,7 @@ const TABLE: readonly Row[] = [
   ['long', 'ci', 7, 'long'],
   ['demo', 'ci', 0.3, 'demo'],
   ['seeds/simulation', 'ci', 0.9, 'simulation --ci'],
-  ['seeds/returning-node', 'ci', 1, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
   ['seeds/missing-secret', 'ci', 1.3, 'robustness --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout'],
-  ['seeds/stopped-node', 'ci', 1.1, 'robustness --seed 8477 --minutes 0.5'],
   ['cluster/main', 'ci', 4.6, 'cluster --cluster main'],
   ['cluster/deploy-twice', 'ci', 1.5, 'cluster --cluster deploy-twice'],
 
@@ -38,6 +36,8 @@ const TABLE: readonly Row[] = [
   ['debian/13', 'weekly', 10.9, 'debian trixie'],
   ['kernel', 'weekly', 4.3, 'kernel'],
   ['simulation/fixed', 'weekly', 11.6, 'simulation --release'],
+  ['seeds/returning-node', 'weekly', 1, 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
+  ['seeds/stopped-node', 'weekly', 1.1, 'robustness --seed 8477 --minutes 0.5'],
   ['robustness/lab', 'weekly', 6, 'robustness --seed 7 --minutes 5'],
   ['robustness/cpu-limit', 'weekly', 2.5, 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
   ['robustness/kubernetes', 'weekly', 6.3, 'robustness --seed 7 --minutes 5 --cluster'],
