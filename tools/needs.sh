@@ -47,7 +47,6 @@ install_for_cluster() {
   as_root || stop "these tests start containers and network namespaces: run them as root"
   install_kubernetes
   install_helm_3
-  install_upstream_files || stop "upstream's manifests and charts could not be fetched: see the message above"
   install_for_lab
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"

@@ -171,50 +171,18 @@ go_install() {
   GOBIN=$1 CGO_ENABLED=0 go install -ldflags='-s -w' "${@:2}" 2> >(grep -v '^go: downloading' >&2)
 }
 
-# Speaker, controller and manifest of a release of upstream, from its source: install_upstream VERSION
+# The programs in the images of a release of upstream, from its source: install_upstream VERSION
 install_upstream() {
-  local root="$CACHE/upstream-$1" module=go.universe.tf/metallb
-  [ ! -e "$root/metallb-native.yaml" ] || return 0
+  local root="$CACHE/upstream-$1" packages=(speaker controller frr-tools/metrics) package missing=()
+  # The Pods of 0.13 copy files with a shell.
+  [[ $1 == 0.13.* ]] || packages+=(frr-tools/cp-tool)
+  for package in "${packages[@]}"; do
+    [ -x "$root/${package##*/}" ] || missing+=("go.universe.tf/metallb/$package@v$1")
+  done
+  [ ${#missing[@]} -gt 0 ] || return 0
   install_go || return 1
   echo "metallb: building upstream's MetalLB $1 into $root, which takes some minutes (go install)"
-  go_install "$root" "$module"/{speaker,controller}@"v$1" || return 1
-  install -m 644 "$(go env GOMODCACHE)/$module@v$1/config/manifests/metallb-native.yaml" "$root"
-}
-
-# The chart of a release of upstream: install_upstream_chart VERSION
-install_upstream_chart() {
-  local chart="$CACHE/upstream-$1/chart" module="go.universe.tf/metallb@v$1"
-  [ ! -d "$chart" ] || return 0
-  install_go && go mod download "$module" && mkdir -p "$chart.new" || return 1
-  cp -rT --no-preserve=mode "$(go env GOMODCACHE)/$module/charts/metallb" "$chart.new" && mv "$chart.new" "$chart"
-}
-
-# The manifests and charts of upstream's releases, from which the tests switch.
-install_upstream_files() {
-  local root="$CACHE/upstream-files" module=go.universe.tf/metallb version source
-  [ ! -d "$root" ] || return 0
-  install_go || return 1
-  echo "metallb: copying upstream's manifests and charts into $root (go mod download)"
-  for version in 0.13.12 0.14.9 0.15.3 0.16.1 0.16.2; do
-    go mod download "$module@v$version" && mkdir -p "$root.new/$version" || return 1
-    source="$(go env GOMODCACHE)/$module@v$version"
-    install -m 644 "$source"/config/manifests/*.yaml "$root.new/$version" || return 1
-    install -m 644 "$source/charts/metallb/values.yaml" "$root.new/$version/chart-values.yaml" || return 1
-    "$CACHE/kubernetes/bin/helm" template metallb "$source/charts/metallb" --namespace metallb-system \
-      >"$root.new/$version/chart-rendered.yaml" || return 1
-  done
-  mv "$root.new" "$root"
-}
-
-# The standard CRDs of the Gateway API.
-install_gateway_api() {
-  local root="$CACHE/gateway-api" module=sigs.k8s.io/gateway-api@v1.5.1
-  [ ! -d "$root" ] || return 0
-  install_go || return 1
-  echo "metallb: copying the CRDs of the Gateway API into $root (go mod download)"
-  go mod download "$module" && mkdir -p "$root.new" || return 1
-  install -m 644 "$(go env GOMODCACHE)/$module"/config/crd/standard/*.yaml "$root.new" || return 1
-  mv "$root.new" "$root"
+  go_install "$root" "${missing[@]}"
 }
 
 install_traefik() {
@@ -231,7 +199,7 @@ install_frr_k8s() {
   rm -rf "$root"
   go_install "$root" "$QUICK_BUILD" \
     "$module"/cmd/{frr-k8s-controller,metrics,status,statuscleaner}@"$version" || return 1
-  install "$(go env GOMODCACHE)/$module@$version/cmd/reloader/frr-reloader.sh" "$root" && touch "$root/$version"
+  touch "$root/$version"
 }
 
 # k3s embeds kube-router's controller for NetworkPolicies.

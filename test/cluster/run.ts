@@ -113,8 +113,7 @@ async function runOn(cluster: TestCluster): Promise<boolean> {
   if (cluster.isLikeK3s) await setUp('install_kube_router')
   if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
   if (cluster.scenarios.includes('data-planes')) await setUp('install_debian prometheus=prometheus')
-  if (cluster.scenarios.includes('ingress')) await setUp('install_traefik; install_gateway_api')
-  if (cluster.scenarios.includes('backend-endpoints')) await setUp('install_gateway_api')
+  if (cluster.scenarios.includes('ingress')) await setUp('install_traefik')
   const files = cluster.scenarios.flatMap(name => globSync(`test/{cluster,faults/cluster}/**/${name}.test.ts`))
   return runInCluster({
     cluster,

@@ -20,14 +20,14 @@ export const FRR_10 = join(CACHE, 'frr-10')
 export const BIRD_2_17 = join(CACHE, 'bird-2.17')
 /** The files of the kernel that `npm run test:kernel` boots. */
 export const KERNEL = join(CACHE, 'kernel')
-/** The programs of frr-k8s and its reloader script. */
+/** The programs of frr-k8s. */
 export const FRR_K8S = join(CACHE, 'frr-k8s')
-/** Speaker, controller and metallb-native.yaml of a release of upstream. */
+/** The script that stands in for the reloader of frr-k8s. */
+export const FRR_K8S_RELOADER = join(import.meta.dirname, '../../deploy/image/frr-reloader.sh')
+/** The programs of a release of upstream: `speaker`, `controller`, `metrics` for FRR, and since 0.14 `cp-tool`. */
 export const upstreamFolder = (version: string): string => join(CACHE, `upstream-${version}`)
 /** Traefik from conda-forge. */
 export const TRAEFIK = join(CACHE, 'traefik/bin/traefik')
-/** The folder with the standard CRDs of the Gateway API. */
-export const GATEWAY_API_CRDS = join(CACHE, 'gateway-api')
 /** The folder of kube-router. */
 const KUBE_ROUTER = join(CACHE, 'kube-router')
 /** cosign and actionlint from conda-forge. */

@@ -1,36 +1,52 @@
-/** What upstream installs: its manifests, and its charts as they render by default. */
+/** What upstream installs, from the folder in UPSTREAM_MANIFESTS. CONTRIBUTING.md says how to fill one. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { CACHE } from './programs.ts'
-import { whyNotInstalled } from './skip.ts'
 
-/** `install_upstream_files` of tools/setup.sh takes them from upstream's Go module, a folder for each release. */
-const RELEASES = join(CACHE, 'upstream-files')
+const FOLDER = process.env.UPSTREAM_MANIFESTS
+const RELEASES = resolve(FOLDER ?? '', 'releases')
+const OPERATOR = resolve(FOLDER ?? '', 'operator')
+/** The folder with the standard CRDs of the Gateway API. */
+export const GATEWAY_API_CRDS = resolve(FOLDER ?? '', 'gateway-api')
 
-type ReleaseFile = `metallb-${'native' | 'frr' | 'frr-k8s'}.yaml` | 'chart-rendered.yaml' | 'chart-values.yaml'
+type ReleaseFile =
+  `metallb-${'native' | 'frr' | 'frr-k8s'}.yaml` | `chart-${'rendered' | 'native-rendered' | 'values'}.yaml`
 
-/** The options of a test that reads these files. */
-export const needsUpstream = () => ({ skip: whyNotInstalled(RELEASES) })
+/** A clone does not have these files, so their absence is a reason to skip in CI too. */
+function needs(folder: string, what: string): { skip: string | false } {
+  const isThere = Boolean(FOLDER) && existsSync(folder)
+  return { skip: !isThere && `UPSTREAM_MANIFESTS lacks ${what}: see CONTRIBUTING.md` }
+}
 
-/** Such as `0.16.2`, the newest last. */
+/** The options of a test that reads the files of a release. */
+export const needsUpstream = () => needs(RELEASES, "the files of upstream's releases")
+export const needsGatewayApi = () => needs(GATEWAY_API_CRDS, 'the CRDs of the Gateway API')
+export const NEEDS_UPSTREAM_OPERATOR = needs(OPERATOR, "the files of upstream's operator")
+
+/** The releases in the folder, such as `0.16.1`, the newest last. */
 export function upstreamVersions(): string[] {
   return readdirSync(RELEASES).sort(new Intl.Collator('en', { numeric: true }).compare)
 }
 
 export const newestUpstream = (): string => upstreamVersions().at(-1)!
 
+/** For a version that the folder lacks, this is the file of the nearest release with the tag of the images replaced. */
 export function readUpstream(file: ReleaseFile, version = newestUpstream()): string {
-  return readFileSync(join(RELEASES, version, file), 'utf8')
+  const release = nearestRelease(version)
+  const text = readFileSync(join(RELEASES, release, file), 'utf8')
+  return text.replace(/(quay\.io\/metallb\/(?:controller|speaker)):v[\d.]+/g, `$1:v${version}`)
 }
 
-/** What upstream's operator creates is in no module. CONTRIBUTING.md says how to make these files. */
-const OPERATOR = resolve(process.env.UPSTREAM_MANIFESTS ?? '.', 'operator')
-
-export const hasUpstreamOperator = existsSync(OPERATOR)
-
-export const NEEDS_UPSTREAM_OPERATOR = {
-  skip: !hasUpstreamOperator && "this clone lacks the files of upstream's operator: see CONTRIBUTING.md",
+function nearestRelease(version: string): string {
+  const minorOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
+  const patchOf = (name: string): number => Number(name.split('.')[2])
+  const distance = (name: string): number => Math.abs(patchOf(name) - patchOf(version))
+  const sameMinor = upstreamVersions().filter(name => minorOf(name) === minorOf(version))
+  const [nearest] = sameMinor.sort((a, b) => distance(a) - distance(b))
+  if (nearest === undefined) throw new Error(`${RELEASES} has no release of ${minorOf(version)}: see CONTRIBUTING.md`)
+  return nearest
 }
+
+export const hasUpstreamOperator = !NEEDS_UPSTREAM_OPERATOR.skip
 
 /** The objects that upstream's operator creates in frr-k8s mode. */
 export const INSTALLED_BY_OPERATOR = '2026-08-installed-frr-k8s.yaml'

@@ -26,8 +26,8 @@ import {
 import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent } from '../../framework/kubernetes/installation.ts'
 import { CONTROLLER_MANAGER, machine } from '../../framework/kubernetes/machine.ts'
-import { GATEWAY_API_CRDS } from '../../framework/programs.ts'
 import { until } from '../../framework/until.ts'
+import { GATEWAY_API_CRDS } from '../../framework/upstream-files.ts'
 import { ingressYaml, LAYER_2, serviceYaml, WEB_CONTAINER } from '../../framework/workloads/index.ts'
 import { Audit } from '../shared/audit.ts'
 

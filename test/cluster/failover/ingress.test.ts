@@ -21,8 +21,8 @@ import {
 import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent, requestCpuIn } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
-import { GATEWAY_API_CRDS } from '../../framework/programs.ts'
 import { until } from '../../framework/until.ts'
+import { GATEWAY_API_CRDS } from '../../framework/upstream-files.ts'
 import {
   applicationYaml,
   backendServers,

@@ -6,7 +6,7 @@ import { must } from '../../../../src/lab/index.ts'
 import { areImagesCurrent } from '../../../../tools/image/built.ts'
 import { VERSION } from '../../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../deploy/image-root.ts'
-import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, upstreamFolder } from '../../programs.ts'
+import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, FRR_K8S_RELOADER, upstreamFolder } from '../../programs.ts'
 import { hasUpstreamOperator, INSTALLED_BY_OPERATOR, readUpstreamOperator } from '../../upstream-files.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
 import { buildRelease, type Release, UPSTREAM_VERSIONS } from './releases.ts'
@@ -94,9 +94,9 @@ export async function frrArchive(): Promise<string> {
     metrics: 'frr-metrics',
     status: 'frr-status',
     statuscleaner: 'statuscleaner',
-    'frr-reloader.sh': 'frr-reloader.sh',
   }
   for (const [built, name] of Object.entries(files)) cpSync(join(FRR_K8S, built), join(root, name))
+  cpSync(FRR_K8S_RELOADER, join(root, 'frr-reloader.sh'))
   await addImage(layout, root, namesInManifests('metallb/frr-k8s'))
   return await archive(layout)
 }
@@ -106,7 +106,7 @@ export async function upstreamArchive(versions = UPSTREAM_VERSIONS): Promise<str
   const layout = join(emptyFolder('upstream'), 'layout')
   await must(['umoci', 'init', `--layout=${layout}`])
   for (const version of versions) {
-    await setUp(`install_upstream ${version}; install_upstream_chart ${version}`)
+    await setUp(`install_upstream ${version}`)
     for (const daemon of DAEMONS) {
       const root = emptyFolder('upstream-root')
       cpSync(join(upstreamFolder(version), daemon), join(root, daemon))
