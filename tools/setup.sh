@@ -32,6 +32,11 @@ install_packages() {
   export PATH="$PWD/node_modules/.bin:$PATH"
 }
 
+# One dead source fails the update, although the others may have all packages. apt names that source.
+update_apt() {
+  apt-get update -qq >&2 || echo "metallb: apt could not read the source that it names above, so the others are tried" >&2
+}
+
 # Debian packages for the commands that are missing: debian "command=package" ...
 install_debian() {
   local pair missing=()
@@ -43,9 +48,9 @@ install_debian() {
   command -v apt-get >/dev/null || stop "these are missing and there is no apt-get here to install them: ${missing[*]}"
   echo "metallb: installing the Debian packages ${missing[*]} (apt-get)"
   export DEBIAN_FRONTEND=noninteractive
-  apt-get update -qq || stop "apt-get update failed: see its message above"
+  update_apt
   apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null ||
-    stop "apt-get could not install ${missing[*]}: see its message above"
+    stop "apt-get could not install ${missing[*]}: see its messages above"
 }
 
 # Succeeds if the first version that a command prints is at least MAJOR.MINOR: has_version MAJOR.MINOR COMMAND ...
@@ -109,7 +114,8 @@ unpack_debian() {
   [ ! -d "$root" ] || return 0
   echo "metallb: unpacking ${*:2} into $root (apt-get)"
   rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
-  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root "${@:2}" || return 1
+  update_apt
+  apt-get download -qq -o APT::Sandbox::User=root "${@:2}" || return 1
   for package in *.deb; do dpkg-deb --extract "$package" . && rm "$package" || return 1; done
   mv "$root.new" "$root"
 }
@@ -149,7 +155,8 @@ install_container_runtime() {
   [ ! -d "$root" ] || return 0
   echo "metallb: unpacking containerd, the CNI plugins, busybox and tini into $root (apt-get)"
   rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
-  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root containerd containernetworking-plugins busybox-static tini || return 1
+  update_apt
+  apt-get download -qq -o APT::Sandbox::User=root containerd containernetworking-plugins busybox-static tini || return 1
   for package in *.deb; do dpkg-deb --extract "$package" . && rm "$package" || return 1; done
   [ -e bin/busybox ] || ln -s usr/bin bin # Debian 13 has moved it
   mv "$root.new" "$root"
@@ -260,7 +267,7 @@ known_debian_mirror() {
 }
 
 debian_mirror() {
-  [ -n "$(known_debian_mirror)" ] || apt-get update -qq >&2 || return 1
+  [ -n "$(known_debian_mirror)" ] || update_apt
   known_debian_mirror | grep . ||
     stop "apt knows no Debian mirror here: run this on Debian, or in the dev container (.devcontainer)"
 }

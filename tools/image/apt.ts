@@ -6,6 +6,9 @@ import { runProgram } from './program.ts'
 
 type Download = (...packages: string[]) => Promise<void>
 
+/** What `apt-get update` says of a source that is unreachable, gone or not signed. */
+const FAILED_SOURCE = /(?<=^[EW]: )(?:Failed to fetch|The repository|Repository) .*/gm
+
 /** Fetches the package lists. Returns a function that downloads packages into the folder. */
 export async function openApt(architecture: string, folder: string): Promise<Download> {
   const [state, cache] = [resolve(folder, 'state'), resolve(folder, 'cache')]
@@ -19,13 +22,17 @@ export async function openApt(architecture: string, folder: string): Promise<Dow
     `Dir::Cache=${cache}`,
     'APT::Sandbox::User=',
   ].map(option => `--option=${option}`)
-  const apt = (...args: string[]) => runProgram(['apt-get', '-qq', ...options, ...args], { folder })
-  // apt only warns of an unreachable source, and later says that the package does not exist.
-  const [warning] = /Failed to fetch.*/.exec((await apt('update')).stderr) ?? []
+  const apt = ['apt-get', '-qq', ...options]
+  // One dead source fails the update, although the others may have all packages.
+  const { stderr } = await runProgram([...apt, 'update'], { folder, mayFail: true })
+  const failedSources = stderr.match(FAILED_SOURCE) ?? []
   return async (...packages) => {
     // For a bare name, apt 3 takes the package of another architecture if there is none of this one.
-    await apt('download', ...packages.map(name => `${name}:${architecture}`)).catch(error => {
-      throw warning ? new Error(`${error.message} after a warning (${warning})`) : error
+    const names = packages.map(name => `${name}:${architecture}`)
+    await runProgram([...apt, 'download', ...names], { folder }).catch(error => {
+      if (failedSources.length === 0) throw error
+      // apt itself now says only that the package does not exist.
+      throw new Error(`${error.message} after it could not read a source (${failedSources.join('; ')})`)
     })
   }
 }

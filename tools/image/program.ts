@@ -5,16 +5,19 @@ import { type Output, run } from '../../src/lab/index.ts'
 export interface ProgramOptions {
   readonly folder?: string
   readonly env?: Readonly<Record<string, string>>
+  /** Returns the output whatever the exit code is. */
+  readonly mayFail?: boolean
 }
 
 const TIMEOUT_MS = 600_000
 /** How apt, npm, esbuild and Node.js mark that line. */
 const CAUSES = [/^E: (.+)/m, /^npm (?:error|ERR!) (?!code|errno|syscall)(.+)/m, /^(.+: ERROR: .+)/m, /^(\w*Error\b.+)/m]
 
-export async function runProgram(argv: readonly string[], { folder = '.', env }: ProgramOptions = {}): Promise<Output> {
+export async function runProgram(argv: readonly string[], options: ProgramOptions = {}): Promise<Output> {
+  const { folder = '.', env, mayFail = false } = options
   // apt and elfutils translate the output that the build reads.
   const output = await run(['env', `--chdir=${folder}`, 'LC_ALL=C', ...argv], { env, timeoutMs: TIMEOUT_MS })
-  if (output.code !== 0) throw new Error(`${basename(argv[0]!)} failed (${causeOf(output)})`)
+  if (output.code !== 0 && !mayFail) throw new Error(`${basename(argv[0]!)} failed (${causeOf(output)})`)
   return output
 }
 
