@@ -2,6 +2,7 @@
 // server. Needs root. bench/README.md has the options.
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { needsUpstream } from '../test/framework/upstream-files.ts'
 import { installPrograms, runInNetwork } from './churn/launch.ts'
 import type { Measurement } from './churn/measure.ts'
 import { type Implementation, parseOptions, resultsOf } from './churn/options.ts'
@@ -11,6 +12,11 @@ import { rowsOf } from './churn/rows.ts'
 const args = process.argv.slice(2)
 const options = parseOptions(args)
 const rows = rowsOf(options)
+const { skip } = needsUpstream()
+if (skip && options.implementations.includes('upstream')) {
+  console.error(`metallb: ${skip}, or add --only=ours`)
+  process.exit(2)
+}
 for (const implementation of options.implementations) {
   installPrograms(implementation)
   await runInNetwork(options.name, ['bench/churn/run.ts', implementation, ...args], resultsOf(options, implementation))

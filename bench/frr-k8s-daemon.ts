@@ -5,10 +5,9 @@ import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { must, run } from '../src/lab/host/command.ts'
 import { type Lab, waitFor } from '../src/lab/index.ts'
-import { FRR_K8S } from '../test/framework/programs.ts'
+import { FRR_K8S, FRR_K8S_RELOADER } from '../test/framework/programs.ts'
 
 const PROGRAM = join(FRR_K8S, 'frr-k8s-controller')
-const RELOADER = join(FRR_K8S, 'frr-reloader.sh')
 
 /** Its CustomResourceDefinitions. */
 export function frrK8sCrds(): string[] {
@@ -57,7 +56,7 @@ export class FrrK8sDaemon {
 
   async startReloader(): Promise<void> {
     const pidFile = '/etc/frr_reloader/reloader.pid'
-    this.#reloader = this.#spawn('bash', RELOADER)
+    this.#reloader = this.#spawn('bash', FRR_K8S_RELOADER)
     await waitFor(async () => (await run(this.#inside('cat', pidFile))).code === 0, 'the reloader')
   }
 

@@ -46,6 +46,8 @@ jobs:
       # The tests install Debian's packages, and start network namespaces and containers.
       image: node:24-bookworm
       options: --privileged --init --volume /tmp
+    env:
+      UPSTREAM_MANIFESTS: /tmp/upstream
     steps:
       - uses: actions/checkout@v4
         with:
@@ -59,6 +61,8 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo 1024 >/proc/sys/fs/inotify/max_user_instances
+      - name: Download upstream's files
+        run: bash tools/upstream-files.sh "$UPSTREAM_MANIFESTS"
       - env:
           PART: ${{ matrix.part }}
         run: npm test -- "$PART"

@@ -2,13 +2,15 @@
 
 import { join } from 'node:path'
 import { nodes } from '../../src/api/index.ts'
-import { readManifest } from '../../src/lab/cluster/apply.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
+import { parseManifest, readManifest } from '../../src/lab/cluster/apply.ts'
 import { controllerObject } from '../../src/lab/cluster/objects.ts'
 import { createPod } from '../../src/lab/cluster/populate.ts'
 import { Applier, waitFor } from '../../src/lab/index.ts'
 import { CONTROL_ADDRESS } from '../../src/lab/network/topology.ts'
 import { ROOT } from '../../src/lab/programs.ts'
-import { type Cluster, UPSTREAM } from './cluster.ts'
+import { readUpstream } from '../../test/framework/upstream-files.ts'
+import { type Cluster, UPSTREAM_VERSION } from './cluster.ts'
 import { configuration, nodeOf } from './objects.ts'
 import { seedServices } from './seed.ts'
 
@@ -20,7 +22,7 @@ export async function install(cluster: Cluster): Promise<void> {
   await server.startEtcd()
   await server.start()
   const applier = new Applier(kube)
-  const objects = readManifest(manifestOf(cluster)).filter(({ kind = '' }) => INSTALLED_KINDS.test(kind))
+  const objects = manifestOf(cluster).filter(({ kind = '' }) => INSTALLED_KINDS.test(kind))
   for (const object of objects) delete (object as { spec?: { conversion?: object } }).spec?.conversion
   await applier.apply(objects)
   await seedServices(kube, options.services)
@@ -34,8 +36,8 @@ export async function install(cluster: Cluster): Promise<void> {
   await waitFor(() => configure().catch(() => false), 'the CRDs to be established')
 }
 
-function manifestOf({ implementation }: Cluster): string {
+function manifestOf({ implementation }: Cluster): KubeObject[] {
   return implementation === 'ours'
-    ? join(ROOT, 'deploy/all-in-one/metallb-native.yaml')
-    : join(UPSTREAM, 'metallb-native.yaml')
+    ? readManifest(join(ROOT, 'deploy/all-in-one/metallb-native.yaml'))
+    : parseManifest(readUpstream('metallb-native.yaml', UPSTREAM_VERSION), "upstream's manifest")
 }

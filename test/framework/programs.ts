@@ -23,7 +23,7 @@ export const KERNEL = join(CACHE, 'kernel')
 /** The programs of frr-k8s. */
 export const FRR_K8S = join(CACHE, 'frr-k8s')
 /** The script that stands in for the reloader of frr-k8s. */
-export const FRR_K8S_RELOADER = join(import.meta.dirname, '../../deploy/image/frr-reloader.sh')
+export const FRR_K8S_RELOADER = join(import.meta.dirname, 'routers/frr-k8s-reloader.sh')
 /** The programs of a release of upstream: `speaker`, `controller`, `metrics` for FRR, and since 0.14 `cp-tool`. */
 export const upstreamFolder = (version: string): string => join(CACHE, `upstream-${version}`)
 /** Traefik from conda-forge. */

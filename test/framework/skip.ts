@@ -1,4 +1,4 @@
-/** Reasons to skip tests. In CI only the kernel is a reason; for any other the functions throw. */
+/** Reasons to skip tests. Of these only the kernel counts in CI; for any other the functions throw. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'

@@ -11,15 +11,22 @@ export const GATEWAY_API_CRDS = resolve(FOLDER ?? '', 'gateway-api')
 type ReleaseFile =
   `metallb-${'native' | 'frr' | 'frr-k8s'}.yaml` | `chart-${'rendered' | 'native-rendered' | 'values'}.yaml`
 
-/** A clone does not have these files, so their absence is a reason to skip in CI too. */
-function needs(folder: string, what: string): { skip: string | false } {
-  const isThere = Boolean(FOLDER) && existsSync(folder)
-  return { skip: !isThere && `UPSTREAM_MANIFESTS lacks ${what}: see CONTRIBUTING.md` }
+/** The options of a test. */
+interface Needs {
+  readonly skip: string | false
 }
 
-/** The options of a test that reads the files of a release. */
-export const needsUpstream = () => needs(RELEASES, "the files of upstream's releases")
-export const needsGatewayApi = () => needs(GATEWAY_API_CRDS, 'the CRDs of the Gateway API')
+/** The set-up does not fetch these files, so their absence is a reason to skip in CI too. */
+function needs(folder: string, what: string): Needs {
+  const isThere = Boolean(FOLDER) && existsSync(folder)
+  return { skip: !isThere && `this clone lacks ${what}: see UPSTREAM_MANIFESTS in CONTRIBUTING.md` }
+}
+
+export const needsUpstream = (): Needs => needs(RELEASES, "the files of upstream's releases")
+/** For a test to which the nearest release is of no use. */
+export const needsUpstreamRelease = (version: string): Needs =>
+  needs(join(RELEASES, version), `the files of upstream ${version}`)
+export const needsGatewayApi = (): Needs => needs(GATEWAY_API_CRDS, 'the CRDs of the Gateway API')
 export const NEEDS_UPSTREAM_OPERATOR = needs(OPERATOR, "the files of upstream's operator")
 
 /** The releases in the folder, such as `0.16.1`, the newest last. */

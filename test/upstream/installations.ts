@@ -1,11 +1,9 @@
 /** Three installations in one cluster, with the shipped manifests but for namespace, class, ports and webhooks. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
 import { apply, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
 import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
-import { upstreamFolder } from '../framework/programs.ts'
+import { readUpstream } from '../framework/upstream-files.ts'
 import { INSTALLATIONS, type Installation } from './results.ts'
 
 interface Role extends Manifest {
@@ -16,7 +14,7 @@ const PORTS = { metrics: 9120, health: 17472, memberlist: 7946, heartbeat: 7947 
 const ANY_PORT = new RegExp(`\\b(${Object.values(PORTS).join('|')})\\b`, 'g')
 
 const MANIFESTS: Record<Installation, () => string | Promise<string>> = {
-  upstream: () => readFileSync(join(upstreamFolder(NEWEST_UPSTREAM), 'metallb-native.yaml'), 'utf8'),
+  upstream: () => readUpstream('metallb-native.yaml', NEWEST_UPSTREAM),
   default: () => kubectl('kustomize', 'deploy/native'),
   ha: () => kubectl('kustomize', writeKustomization('high-availability')),
 }

@@ -7,10 +7,11 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { appendReport } from '../../tools/test/report.ts'
+import { appendReport, notTested } from '../../tools/test/report.ts'
 import { metallbArchive, setUp, upstreamArchive } from '../framework/kubernetes/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
+import { needsUpstream } from '../framework/upstream-files.ts'
 import { COMPARED_CLUSTERS, type ComparedCluster } from './clusters.ts'
 import { failuresOf, toleratedOf } from './report.ts'
 import type { EventResult } from './results.ts'
@@ -30,6 +31,8 @@ const { values, positionals: wanted } = parseArgs({
 const shortageMs = Number(values['shortage-minutes']) * 60_000
 if (!(shortageMs > 0)) refuse(`--shortage-minutes must be a positive number, not '${values['shortage-minutes']}'`)
 const clusters = chooseClusters()
+const { skip } = needsUpstream()
+if (skip) skipAll(skip)
 
 console.log('metallb: building the images')
 const archives = [await metallbArchive(), await upstreamArchive([NEWEST_UPSTREAM])]
@@ -41,6 +44,13 @@ report(clusters.flatMap(({ name, events }) => events.map(event => readResult(nam
 function refuse(message: string): never {
   console.error(`metallb: ${message}`)
   process.exit(2)
+}
+
+function skipAll(reason: string): never {
+  const skipped = clusters.flatMap(({ name, events }) => events.map(event => ({ test: `${name}: ${event}`, reason })))
+  appendReport({ passed: 0, failed: 0, skipped })
+  for (const line of notTested(skipped)) console.log(line)
+  process.exit(0)
 }
 
 function chooseClusters(): ComparedCluster[] {

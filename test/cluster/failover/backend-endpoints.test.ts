@@ -27,7 +27,7 @@ import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent } from '../../framework/kubernetes/installation.ts'
 import { CONTROLLER_MANAGER, machine } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
-import { GATEWAY_API_CRDS } from '../../framework/upstream-files.ts'
+import { GATEWAY_API_CRDS, needsGatewayApi } from '../../framework/upstream-files.ts'
 import { ingressYaml, LAYER_2, serviceYaml, WEB_CONTAINER } from '../../framework/workloads/index.ts'
 import { Audit } from '../shared/audit.ts'
 
@@ -114,7 +114,7 @@ async function loseNode(): Promise<void> {
   await servesOnly(NOT_COVERED)
 }
 
-describe('the back ends of routes', () => {
+describe('the back ends of routes', needsGatewayApi(), () => {
   const all = [...COVERED, ...NOT_COVERED]
   let audit: Audit
   let healthy: EndpointSliceResource[]

@@ -22,7 +22,7 @@ import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent, requestCpuIn } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
-import { GATEWAY_API_CRDS } from '../../framework/upstream-files.ts'
+import { GATEWAY_API_CRDS, needsGatewayApi } from '../../framework/upstream-files.ts'
 import {
   applicationYaml,
   backendServers,
@@ -72,7 +72,7 @@ async function answers(host: string, page: RegExp): Promise<void> {
   await until(async () => page.test((await get()).stdout), `${host} to answer with ${page}`)
 }
 
-describe('behind Traefik', () => {
+describe('behind Traefik', needsGatewayApi(), () => {
   let retrying: string
 
   before(async () => {

@@ -13,6 +13,7 @@ import {
 } from '../../framework/kubernetes/cluster.ts'
 import { commandsOf, hasRoutes, startRouter } from '../../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
+import { needsUpstream, newestUpstream } from '../../framework/upstream-files.ts'
 import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { writeUpstreamChart } from '../shared/upstream-release.ts'
 
@@ -27,9 +28,9 @@ const SECTIONS: Readonly<Record<string, string>> = {
   'Install with kustomize': '',
   'Install from one file': '',
   'What is installed': 'kubectl apply -k deploy',
-  "Switch from upstream's Helm chart": `${BY_HELM} upstream`,
   "Switch from upstream's manifests": 'kubectl apply -k deploy',
 }
+const SWITCH_BY_HELM = "Switch from upstream's Helm chart"
 const REMOVE = 'Remove, and install again'
 const RESTORE = 'Restore the configuration'
 
@@ -39,7 +40,6 @@ describe('the installation guide', () => {
   before(() => {
     symlinkSync(resolve('deploy'), join(directory, 'deploy'))
     symlinkSync(resolve('deploy/all-in-one/metallb-native.yaml'), join(directory, 'metallb-native.yaml'))
-    writeUpstreamChart(join(directory, 'upstream'), '0.16.2')
   })
 
   const run = (script: string) => shell(`cd ${directory}\n${script}`)
@@ -56,6 +56,12 @@ describe('the installation guide', () => {
       await run(start)
       await follow(GUIDE, title)
     })
+
+  test(SWITCH_BY_HELM, needsUpstream(), async () => {
+    await emptyCluster()
+    await run(`${BY_HELM} ${writeUpstreamChart(join(directory, 'upstream'), newestUpstream())}`)
+    await follow(GUIDE, SWITCH_BY_HELM)
+  })
 
   test('Upgrade, and roll back', async () => {
     await emptyCluster()
@@ -88,7 +94,8 @@ describe('the installation guide', () => {
       .split('\n## ')
       .filter(section => section.includes('```sh'))
       .map(section => section.split('\n')[0])
-    const others = titles.filter(title => ![...Object.keys(SECTIONS), REMOVE, RESTORE].includes(title!))
+    const followed = [...Object.keys(SECTIONS), SWITCH_BY_HELM, REMOVE, RESTORE]
+    const others = titles.filter(title => !followed.includes(title!))
     assert.deepEqual(others, [
       'Install with one command',
       'Switch with one command',

@@ -6,8 +6,9 @@ import { run } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { CHART, HELM } from '../../framework/deploy/helm.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE } from '../../framework/kubernetes/cluster.ts'
+import { NEWEST_UPSTREAM } from '../../framework/kubernetes/setup/releases.ts'
 import { HELM_3 } from '../../framework/programs.ts'
-import { newestUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream } from '../../framework/upstream-files.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
 
 const KINDS = [
@@ -140,11 +141,12 @@ export function switchTests(version: string, major: 3 | 4): void {
   }
 
   const title = `Helm ${major} switches from upstream ${version} and back, and keeps objects and mode`
-  test(title, async () => {
+  test(title, needsUpstream(), async () => {
     // No controller runs that could answer the webhooks.
     const lenient = (text: string) => text.replaceAll('failurePolicy: Fail', 'failurePolicy: Ignore')
     await succeeds('install', 'metallb', writeUpstreamChart(join(dir, `upstream-${version}`), version, lenient))
-    const isNewest = version === newestUpstream()
+    // The CRDs of earlier releases lack fields of these objects.
+    const isNewest = version === NEWEST_UPSTREAM
     const own = isNewest ? [POOL, ADVERTISEMENT, FRR_CONFIGURATION] : [POOL]
     await configure(own.map(object => JSON.stringify(object)).join('\n---\n'))
     const specs = () => kubectl('get', own.map(({ kind }) => kind).join(), '-A', '-o', 'jsonpath={.items[*].spec}')

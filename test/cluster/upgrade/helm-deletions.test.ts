@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { dir, kubectl, NAMESPACE as namespace, shell } from '../../framework/kubernetes/cluster.ts'
-import { upstreamVersions } from '../../framework/upstream-files.ts'
+import { needsUpstream, upstreamVersions } from '../../framework/upstream-files.ts'
 import { FRR_CONFIGURATION, helmOf, POOL, withoutPods } from '../shared/helm-switch.ts'
 import { store } from '../shared/newer-release.ts'
 import { writeUpstreamChart } from '../shared/upstream-release.ts'
@@ -92,7 +92,8 @@ for (const major of [3, 4] as const)
       assert.equal(await stored(), before)
     })
 
-    test("the switch from a chart like Bitnami's keeps the BGP mode and the objects of extraDeploy", async () => {
+    const title = "the switch from a chart like Bitnami's keeps the BGP mode and the objects of extraDeploy"
+    test(title, needsUpstream(), async () => {
       const former = writeChartLikeBitnami()
       const withObjects = [
         'upgrade',

@@ -20,7 +20,7 @@ import {
 import { metallbResource } from '../../framework/kubernetes/installation.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
-import { readUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream, newestUpstream, readUpstream } from '../../framework/upstream-files.ts'
 import { inNativeMode, withOurImages, writeUpstreamChart } from '../shared/upstream-release.ts'
 
 /** Shell commands for each step. $UPSTREAM_MANIFEST and $UPSTREAM_CHART are upstream's objects with our images. */
@@ -78,9 +78,6 @@ const ENV = {
   UPSTREAM_CHART: join(dir, 'upstream-with-our-images'),
 }
 
-writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
-writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.2', inNativeMode)
-
 /** Runs the commands, and waits until the rollout of this tag is complete. */
 async function rollOut(script: string, tag: string): Promise<void> {
   await shell(script, ENV)
@@ -94,13 +91,15 @@ async function rollOut(script: string, tag: string): Promise<void> {
 }
 
 for (const [tool, commands] of Object.entries(TOOLS))
-  describe(`an installation by ${tool}`, () => {
+  describe(`an installation by ${tool}`, needsUpstream(), () => {
     let load: Load
     const underLoad = (step: string, script: string, tag: string) =>
       test(`${step} by ${tool} moves no address and fails no request`, () =>
         load.isUndisturbedBy(() => rollOut(script, tag)))
 
     before(async () => {
+      writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
+      writeUpstreamChart(ENV.UPSTREAM_CHART, newestUpstream(), inNativeMode)
       await emptyCluster()
       await rollOut(commands.installUpstream, 'upstream')
       load = await Load.start()

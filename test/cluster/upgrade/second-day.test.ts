@@ -12,7 +12,7 @@ import { apply, dir, emptyCluster, kubectl, NAMESPACE, shell } from '../../frame
 import { machine } from '../../framework/kubernetes/machine.ts'
 import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { HELM_3 } from '../../framework/programs.ts'
-import { newestUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream, newestUpstream } from '../../framework/upstream-files.ts'
 import { webServers } from '../../framework/workloads/index.ts'
 import { images, prepareNodes } from '../install/deploy-command.ts'
 import { Administrator, baseArgs } from '../shared/administrator.ts'
@@ -86,7 +86,7 @@ for (const seed of SEEDS) {
   })
 }
 
-test("a pool that was handed over survives the rollback to upstream's chart", async () => {
+test("a pool that was handed over survives the rollback to upstream's chart", needsUpstream(), async () => {
   await startAfresh(HELM_3)
   const chart = writeUpstreamChart(join(dir, 'upstream'), newestUpstream(), inNativeMode)
   await shell(`helm install metallb ${chart} --namespace ${NAMESPACE} --create-namespace --wait`)

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from '../../framework/deploy/helm.ts'
 import { containerOf, type Manifest, parseManifests } from '../../framework/deploy/manifests.ts'
-import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
+import { NEWEST_UPSTREAM } from '../../framework/kubernetes/setup/releases.ts'
+import { needsUpstream, needsUpstreamRelease, readUpstream } from '../../framework/upstream-files.ts'
 
 const NATIVE = { frrk8s: { enabled: false }, crds: { enabled: false } }
 const FRR = merged(NATIVE, valueAt('speaker.frr.enabled', true))
@@ -106,14 +107,27 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
 })
 
 // test/cluster/shared/helm-switch.ts shows the same for the chart.
-test("the Pods of frr-k8s are those of upstream's manifest, so a switch replaces none", needsUpstream(), () => {
-  const templatesIn = (text: string) => {
+describe('the Pods of frr-k8s', needsUpstream(), () => {
+  function assertSameTemplates(change = (text: string) => text): void {
     const isFrrK8s = ({ metadata, spec }: Manifest) => metadata.name.startsWith('frr-k8s') && spec?.template
-    return parseManifests(text)
-      .filter(isFrrK8s)
-      .map(({ spec }) => spec!.template)
+    const templatesIn = (text: string) =>
+      parseManifests(change(text))
+        .filter(isFrrK8s)
+        .map(({ spec }) => spec!.template)
+    const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
+    assert.equal(ours.length, 2)
+    assert.deepEqual(ours, templatesIn(readUpstream('metallb-frr-k8s.yaml', NEWEST_UPSTREAM)))
   }
-  const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
-  assert.equal(ours.length, 2)
-  assert.deepEqual(ours, templatesIn(readUpstream('metallb-frr-k8s.yaml')))
+
+  test(
+    `are those of upstream ${NEWEST_UPSTREAM}, so a switch replaces none`,
+    needsUpstreamRelease(NEWEST_UPSTREAM),
+    () => {
+      assertSameTemplates()
+    },
+  )
+
+  test('differ from those of the nearest release at most in their images and in support for RISC-V', () => {
+    assertSameTemplates(text => text.replace(/image: \S+|- riscv64/g, ''))
+  })
 })
