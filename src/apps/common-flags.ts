@@ -11,7 +11,12 @@ export const commonFlags = {
     help: 'namespace of the configuration; empty: that of the service account',
   },
   'log-level': { type: 'string', default: 'info', help: 'all, debug, info, warn, error or none' },
-  'pod-name': { type: 'string', default: '', env: 'METALLB_POD_NAME', help: 'name of this pod' },
+  'pod-name': {
+    type: 'string',
+    default: '',
+    env: 'METALLB_POD_NAME',
+    help: 'name of this pod; empty: the one in its token',
+  },
   'health-probe-port': { type: 'int', default: HEALTH_PORT, help: 'port of /healthz and /readyz' },
   'pprof-bind-address': { type: 'string', default: '', help: 'accepted and ignored' },
   'lb-class': {

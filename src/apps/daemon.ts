@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import {
   type HttpHandler,
+  listenAddresses,
   MetricsServer,
   type ProbeOptions,
   ProbeServer,
@@ -18,18 +19,19 @@ import {
   KubeClient,
   KubeEventRecorder,
   loadAccess,
+  type OwnPod,
 } from '../adapters/kube/index.ts'
 import { JsonLogger, parseLogLevel } from '../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.ts'
 import { systemClock as clock } from '../adapters/system/clock.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
 import { hasRouteTo } from '../adapters/system/udp.ts'
-import { type PodResource, pods } from '../api/index.ts'
 import { CONTACT_PATH, PROCESS_METRICS, type Task } from '../ports/index.ts'
 import type { Contact } from '../speaker-api/index.ts'
 import type { commonFlags } from './common-flags.ts'
 import { endingSignal, whenAborted } from './ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from './flags.ts'
+import { type FoundPod, findOwnPod, type OwnPodQuery } from './own-pod.ts'
 import { Readiness } from './readiness.ts'
 import { startAll, stopAll } from './tasks.ts'
 import { BUILD, RUNTIME, versionText } from './version.ts'
@@ -73,13 +75,6 @@ export interface Platform<F> {
   readonly random: typeof random
 }
 
-export interface OwnPod {
-  readonly name: string
-  readonly uid: string
-  /** Name of its service account. */
-  readonly account: string
-}
-
 export interface Daemon<S extends FlagSpecs> {
   readonly name: 'controller' | 'speaker' | 'operator' | 'return-path'
   readonly flags: S
@@ -95,6 +90,8 @@ export interface Composition {
   readonly tasks: readonly Task[]
   /** Further GET handlers of the metrics server. */
   readonly routes?: Readonly<Record<string, HttpHandler>>
+  /** The address at which a Pod with plain metrics expects them. Empty or absent: all addresses. */
+  readonly plainMetricsHost?: string
   /** Further GET handlers of the probe port, which has no authorization. */
   readonly probeRoutes?: ProbeOptions['routes']
   /** Called with the fingerprint of the metrics server's certificate after each change. */
@@ -182,7 +179,8 @@ async function assemble<S extends FlagSpecs>(
   const { kube, log, namespace } = given
   const common = given.flags as unknown as CommonFlags
   const contact = new ApiServerWait({ kube, clock, random, log })
-  const pod = await ownPod(contact, namespace, common['pod-name'])
+  const { access } = kube.connection
+  const pod = await ownPod({ contact, access, namespace, name: common['pod-name'], port: common.port })
   const informers = new Informers({ client: kube, clock, random, log, streamsLists: true })
   const component = `metallb-${daemon.name}`
   const recorder = new KubeEventRecorder({ api: kube, clock, random, log, component, instance: pod.name })
@@ -240,10 +238,10 @@ async function connect(
 }
 
 /** The pod owns the status objects that this process writes, so it must exist. */
-async function ownPod(contact: ApiServerWait, namespace: string, name: string): Promise<OwnPod> {
+async function ownPod(query: OwnPodQuery): Promise<FoundPod> {
+  const { namespace, name } = query
   try {
-    const { metadata, spec }: PodResource = await contact.retry(kube => kube.get(pods, { namespace, name }))
-    return { name, uid: metadata.uid ?? '', account: spec?.serviceAccountName ?? 'default' }
+    return await findOwnPod(query)
   } catch (error) {
     const text = `unable to get own pod for owner references: ${(error as Error).message}`
     throw new Fatal({ op: 'startup', error: text, pod: `${namespace}/${name}`, msg: 'failed to create k8s client' })
@@ -251,9 +249,9 @@ async function ownPod(contact: ApiServerWait, namespace: string, name: string): 
 }
 
 function metricsServer(
-  { kube, log, metrics, tls, namespace, pod }: Platform<unknown>,
+  { kube, log, metrics, tls, namespace, pod }: Platform<unknown> & { readonly pod: FoundPod },
   common: CommonFlags,
-  { routes, serves }: Composition,
+  { routes, serves, plainMetricsHost = '' }: Composition,
 ): Task[] {
   const { port } = common
   if (port === 0) return []
@@ -266,6 +264,10 @@ function metricsServer(
   })
   const exposition: HttpHandler = async () => ({ body: await metrics.text(), type: metrics.contentType })
   const certDir = common['metrics-cert-dir']
+  // metallbctl comes by port-forward, which connects to the loopback address.
+  const plain = { hosts: listenAddresses(plainMetricsHost, 'localhost'), plainPaths: () => ['/metrics'] }
+  if (pod.hasPlainMetrics)
+    log.info({ op: 'startup', port, msg: 'serving /metrics without TLS and a token, as this Pod expects' })
   return [
     new MetricsServer({
       clock,
@@ -276,6 +278,7 @@ function metricsServer(
       authorize,
       serves,
       routes: { '/metrics': exposition, ...routes },
+      ...(pod.hasPlainMetrics && plain),
     }),
   ]
 }

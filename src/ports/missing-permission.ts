@@ -8,6 +8,7 @@ export interface Permission {
   readonly verbs: readonly string[]
   readonly namespace?: string
   readonly name?: string
+  readonly subresource?: string
 }
 
 interface SelfSubjectAccessReview extends KubeObject {
@@ -69,10 +70,10 @@ export class MissingPermission {
   }
 
   #review(verb: string): Promise<SelfSubjectAccessReview> {
-    const { type, namespace, name } = this.#permission
+    const { type, namespace, name, subresource } = this.#permission
     const { group, version, plural } = type
     const named = verb === 'create' ? undefined : name // requests to create are authorised without a name
-    const resourceAttributes = { group, version, resource: plural, verb, namespace, name: named }
+    const resourceAttributes = { group, version, resource: plural, subresource, verb, namespace, name: named }
     return this.#kube.create(selfSubjectAccessReviews, { metadata: { name: '' }, spec: { resourceAttributes } })
   }
 }

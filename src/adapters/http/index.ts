@@ -1,6 +1,6 @@
 export { reviewAccess } from './access-review.ts'
 export { CertificateDirectory } from './certificate.ts'
-export { type AccessRule, type HttpHandler, MetricsServer } from './metrics-server.ts'
+export { type AccessRule, type HttpHandler, listenAddresses, MetricsServer } from './metrics-server.ts'
 export { type HealthCheck, type ProbeOptions, ProbeServer } from './probes.ts'
 export { selfSigned } from './self-signed.ts'
 export { guarded } from './server.ts'

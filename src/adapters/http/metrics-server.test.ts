@@ -24,7 +24,7 @@ async function open(t: TestContext, given: { flags?: TlsFlags; certDir?: string;
     clock,
     log,
     port: 0,
-    host: '127.0.0.1',
+    hosts: ['127.0.0.1'],
     tls: parseTlsFlags(given.flags ?? {}).options,
     certDir: given.certDir ?? '/nonexistent',
     authorize: given.authorize ?? allow,

@@ -18,7 +18,7 @@ import {
 import type { Authorize } from './access-review.ts'
 import { CertificateDirectory } from './certificate.ts'
 import { selfSigned } from './self-signed.ts'
-import { type Answer, close, listen, openServer } from './server.ts'
+import { type Answer, acceptPlainHttp, type Caller, close, listen, openServer } from './server.ts'
 import type { TlsOptions } from './tls-options.ts'
 
 export interface HttpHandler {
@@ -39,7 +39,7 @@ export interface MetricsServerOptions {
   readonly log: Logger
   readonly port: number
   /** Default: all IPv4 and IPv6 addresses. */
-  readonly host?: string
+  readonly hosts?: readonly string[]
   readonly tls: TlsOptions
   /** The value of --metrics-cert-dir. */
   readonly certDir?: string
@@ -48,15 +48,28 @@ export interface MetricsServerOptions {
   readonly authorize: Authorize
   /** GET handlers by path, e.g. `/metrics`. */
   readonly routes: Readonly<Record<string, HttpHandler>>
+  /** The routes that anybody may request by plain HTTP, on the same port. Without any, the port speaks only TLS. */
+  readonly plainPaths?: () => readonly string[]
   /** Called at the start and after each change with the SHA-256 fingerprint of the served certificate. */
   readonly serves?: (fingerprint: string) => void
+}
+
+const NOT_FOUND: Answer = { status: 404, body: '404 page not found\n' }
+
+/**
+ * The `hosts` for an address in upstream's flags. Go takes `localhost` for 127.0.0.1, and either wildcard for the
+ * addresses of both families.
+ */
+export function listenAddresses(...hosts: string[]): string[] | undefined {
+  if (hosts.some(host => ['', '0.0.0.0', '::'].includes(host))) return undefined
+  return [...new Set(hosts.map(host => (host === 'localhost' ? '127.0.0.1' : host)))]
 }
 
 export class MetricsServer implements Task {
   readonly name = 'metrics server'
   readonly #options: MetricsServerOptions
   readonly #certificate: CertificateDirectory
-  #server: Server | undefined
+  readonly #servers: Server[] = []
   #port = 0
 
   constructor(options: MetricsServerOptions) {
@@ -72,45 +85,56 @@ export class MetricsServer implements Task {
   }
 
   async start(): Promise<void> {
-    const { tls, port, host, clock } = this.#options
+    const { tls, hosts = [undefined], plainPaths, clock } = this.#options
     const pair = this.#certificate.read() ?? selfSigned(['localhost', '127.0.0.1'], clock.now())
-    const server = openServer((url, token) => this.#answer(url, token), { ...tls, ...pair })
-    this.#server = server
-    this.#port = await listen(server, port, host)
+    this.#port = this.#options.port
+    for (const host of hosts) {
+      const server = openServer((url, caller) => this.#answer(url, caller), { ...tls, ...pair })
+      if (plainPaths !== undefined) acceptPlainHttp(server, () => plainPaths().length > 0)
+      this.#servers.push(server)
+      this.#port = await listen(server, this.#port, host)
+    }
     this.#reportFingerprint(pair)
     this.#certificate.watch(pair => {
-      ;(server as TlsServer).setSecureContext({ ...tls, ...pair })
+      for (const server of this.#servers) (server as TlsServer).setSecureContext({ ...tls, ...pair })
       this.#reportFingerprint(pair)
     })
   }
 
   async stop(): Promise<void> {
     this.#certificate.stop()
-    if (this.#server !== undefined) await close(this.#server)
+    await Promise.all(this.#servers.map(close))
   }
 
   #reportFingerprint({ cert }: KeyPair): void {
     this.#options.serves?.(new X509Certificate(cert).fingerprint256)
   }
 
-  async #answer(url: URL, token: string | undefined): Promise<Answer> {
-    const { routes, authorize, log } = this.#options
+  async #answer(url: URL, { token, usesTls }: Caller): Promise<Answer> {
+    const { routes, plainPaths, log } = this.#options
     const route = Object.hasOwn(routes, url.pathname) ? routes[url.pathname] : undefined
-    if (route === undefined) return { status: 404, body: '404 page not found\n' }
-    const { verb, audit } = route.access?.(url) ?? { verb: 'get' }
-    const access = [token, verb, url.pathname] as const
-    const decision = await (audit ? authorize(...access, audit) : authorize(...access))
-    if (decision !== 'ok') {
-      const { status, text, isReviewForbidden } = decision
-      const unchecked = isReviewForbidden ? REVIEW_FORBIDDEN : ACCESS_NOT_CHECKED
-      const code = status === 500 ? unchecked : status === 403 && verb === 'post' && NEEDS_POST
-      return { status, body: text, headers: code ? { [ERROR_HEADER]: code } : {} }
-    }
+    if (route === undefined) return NOT_FOUND
+    if (!usesTls && !plainPaths?.().includes(url.pathname)) return NOT_FOUND
+    const refusal = usesTls ? await this.#refusal(route, url, token) : undefined
+    if (refusal !== undefined) return refusal
     try {
       return await route(url)
     } catch (error) {
       log.error({ op: 'http', path: url.pathname, error, msg: 'request failed' })
       throw error
     }
+  }
+
+  /** Undefined if the token may request the URL. */
+  async #refusal(route: HttpHandler, url: URL, token: string | undefined): Promise<Answer | undefined> {
+    const { authorize } = this.#options
+    const { verb, audit } = route.access?.(url) ?? { verb: 'get' }
+    const access = [token, verb, url.pathname] as const
+    const decision = await (audit ? authorize(...access, audit) : authorize(...access))
+    if (decision === 'ok') return undefined
+    const { status, text, isReviewForbidden } = decision
+    const unchecked = isReviewForbidden ? REVIEW_FORBIDDEN : ACCESS_NOT_CHECKED
+    const code = status === 500 ? unchecked : status === 403 && verb === 'post' && NEEDS_POST
+    return { status, body: text, headers: code ? { [ERROR_HEADER]: code } : {} }
   }
 }

@@ -29,11 +29,16 @@ export function guarded(serve: (request: IncomingMessage, response: ServerRespon
     })
 }
 
+/** What a server knows about the client of a request. */
+export interface Caller {
+  readonly token: string | undefined
+  readonly usesTls: boolean
+}
+
+type Answerer = (url: URL, caller: Caller) => Promise<Answer>
+
 /** Answers GET and HEAD with one function. A rejection becomes status 500. */
-export function openServer(
-  answer: (url: URL, token: string | undefined) => Promise<Answer>,
-  tls?: TlsOptions & KeyPair,
-) {
+export function openServer(answer: Answerer, tls?: TlsOptions & KeyPair) {
   const listener = guarded(async (request, response) => {
     request.resume()
     const { status = 200, type = PLAIN_TEXT, headers, body } = await answerOf(answer, request)
@@ -50,14 +55,34 @@ export function openServer(
   return server
 }
 
-async function answerOf(
-  answer: (url: URL, token: string | undefined) => Promise<Answer>,
-  { method, url, headers }: Parameters<RequestListener>[0],
-): Promise<Answer> {
+async function answerOf(answer: Answerer, { method, url, headers, socket }: IncomingMessage): Promise<Answer> {
   const target = URL.parse(url ?? '', 'http://localhost')
   if (target === null) return { status: 400, body: 'Bad Request' }
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: 'Method Not Allowed' }
-  return await answer(target, /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1])
+  const token = /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1]
+  return await answer(target, { token, usesTls: 'encrypted' in socket })
+}
+
+/** The first byte from every TLS client (RFC 8446 section 5.1). No HTTP request begins with it. */
+const TLS_HANDSHAKE = 0x16
+
+/** Lets an HTTPS server answer plain HTTP on its port too, while `isAllowed` says so. To be called before `listen`. */
+export function acceptPlainHttp(server: Server, isAllowed: () => boolean): void {
+  // Node's HTTPS server starts TLS at the event `connection`, and HTTP at `secureConnection`.
+  const [startTls] = server.listeners('connection')
+  server.removeAllListeners('connection')
+  server.on('connection', (socket: Socket) => {
+    const drop = () => socket.destroy()
+    socket.on('error', drop)
+    socket.setTimeout(LIMITS.headersTimeout, drop)
+    socket.once('data', (first: Buffer) => {
+      socket.setTimeout(0, drop)
+      socket.pause()
+      socket.unshift(first)
+      if (first[0] === TLS_HANDSHAKE || !isAllowed()) startTls!.call(server, socket)
+      else server.emit('secureConnection', socket.resume())
+    })
+  })
 }
 
 /** The open connections of each server. */

@@ -23,6 +23,11 @@ export interface InformerOptions<T extends KubeObject = KubeObject> {
   readonly optionalFieldSelector?: string
   /** The kind's CRD may be missing. The cache is then empty, and the list is tried again every `pollMs`. */
   readonly optionalCrd?: boolean
+  /**
+   * The daemon can work without this kind, whose CRD and permissions older releases of upstream lack. While they are
+   * missing, the cache is not synced, readiness does not wait for it, and the list is tried again every `pollMs`.
+   */
+  readonly dispensable?: boolean
   /** Removes fields that are not needed. May change and return the given object. */
   readonly project?: (object: T) => T
   /**

@@ -40,7 +40,7 @@ export class Informers implements Task, Watches {
   }
 
   ready(): true | string {
-    const missing = this.status().filter(({ synced }) => !synced)
+    const missing = [...this.#reflectors.values()].filter(({ isAwaited }) => isAwaited).map(one => one.status())
     if (missing.length === 0) return true
     return `waiting for ${missing.map(({ type, error }) => (error ? `${type} (${error})` : type)).join(', ')}`
   }

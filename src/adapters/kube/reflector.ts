@@ -62,7 +62,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   #synced = false
   /** Upstream's manifests allow speakers to list Pods but not to watch them. Then it only lists. */
   readonly #watchPermission: MissingPermission
+  readonly #listPermission: MissingPermission
   #polling = false
+  #isUnavailable = false
   #waiting: (() => void)[] = []
 
   constructor(context: ReflectorContext, type: ResourceType<T>, options: InformerOptions<T> = {}) {
@@ -76,10 +78,16 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#backlog = new Backlog(context.clock)
     const { namespace } = options
     this.#watchPermission = new MissingPermission(context.client, context.clock, { type, verbs: ['watch'], namespace })
+    this.#listPermission = new MissingPermission(context.client, context.clock, { type, verbs: ['list'], namespace })
   }
 
   get synced(): boolean {
     return this.#synced
+  }
+
+  /** Whether the daemon has to wait for the first list. */
+  get isAwaited(): boolean {
+    return !this.#synced && !this.#isUnavailable
   }
 
   async whenSynced(): Promise<void> {
@@ -188,6 +196,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       if (error instanceof KubeError && error.status === HTTP_GONE) return this.#expired(error)
       const isNotFound = error instanceof KubeError && error.code === 'NOT_FOUND'
       if (isNotFound && this.#options.optionalCrd) return await this.#pollForCrd()
+      if (await this.#showsUnavailableKind(error)) return await this.#pollForKind(error)
       if (!this.#selection.widenAfter(error)) return this.#failed(error)
       this.#context.log.info({ op: 'watch', resource: this.type.plural, error, msg: 'reading without the selector' })
       this.#version = undefined
@@ -315,6 +324,21 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   async #pollForCrd(): Promise<undefined> {
     this.#apiAnswered()
     this.#listed([], '')
+    await this.#waitForNextPoll()
+  }
+
+  async #showsUnavailableKind(error: unknown): Promise<boolean> {
+    if (!this.#options.dispensable || this.#synced || !(error instanceof KubeError)) return false
+    if (error.code === 'NOT_FOUND') return true
+    if (error.code === 'FORBIDDEN' && this.#isUnavailable) return true
+    return await this.#listPermission.explains(error)
+  }
+
+  async #pollForKind(error: unknown): Promise<undefined> {
+    const { log } = this.#context
+    const msg = 'no CRD for this kind, or no permission to list it: working without it'
+    if (!this.#isUnavailable) log.warn({ op: 'watch', resource: this.type.plural, error, fallback: true, msg })
+    this.#isUnavailable = true
     await this.#waitForNextPoll()
   }
 

@@ -1,6 +1,6 @@
 /** `metallb controller`: assigns addresses to Services of type LoadBalancer. */
 import { LeaderElection } from '../../adapters/kube/index.ts'
-import { CERTIFICATE_ANNOTATION, configMaps, configurationStates, services } from '../../api/index.ts'
+import { CERTIFICATE_ANNOTATION, configMaps, services } from '../../api/index.ts'
 import { ServiceController } from '../../control/controller/services/index.ts'
 import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/shared/config/index.ts'
@@ -35,9 +35,9 @@ const controller: Daemon<typeof controllerFlags> = {
 
 async function compose(platform: Platform<ControllerFlags>): Promise<Composition> {
   const parts = composeParts(platform)
-  const { flags, kube, informers, further, parse, annotations, clock, log, namespace, pod } = parts
+  const { flags, kube, states, further, parse, annotations, clock, log, namespace, pod } = parts
   const restorer = await composeMemberlistSecret(parts, further)
-  const note = new CertificateNote({ kube, states: informers.of(configurationStates), clock, log, namespace, pod })
+  const note = new CertificateNote({ kube, states, clock, log, namespace, pod })
   const serves = (fingerprint: string) => {
     note.publish(fingerprint)
     annotations.set(CERTIFICATE_ANNOTATION, fingerprint)
@@ -106,12 +106,12 @@ function composeAllocation(parts: ControllerParts, clusterUse: ClusterUse, leads
     keepUntilReplaced: flags['keep-until-replaced'],
     ...graceTimes(flags),
     clusterUse,
-    configMaps: further.of(configMaps, { namespace }),
+    configMaps: further.of(configMaps, { namespace, dispensable: true }),
   })
 }
 
 function composeConfig(parts: ControllerParts, apply: ConfigLoaderOptions['apply']): ConfigLoader {
-  const { log, metrics, kube, informers, annotations, parse, namespace, pod, clock } = parts
+  const { log, metrics, kube, states, annotations, parse, namespace, pod, clock } = parts
   const loader = new ConfigLoader({
     kube,
     clock,
@@ -122,7 +122,7 @@ function composeConfig(parts: ControllerParts, apply: ConfigLoaderOptions['apply
     parse,
     apply,
     sources: poolSources(parts),
-    states: informers.of(configurationStates),
+    states,
     annotations: () => annotations.current(),
   })
   annotations.onChange(() => loader.annotationsChanged())

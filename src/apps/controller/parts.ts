@@ -2,7 +2,9 @@
 import { Informers } from '../../adapters/kube/index.ts'
 import {
   BGP_MODES,
+  type ConfigurationStateResource,
   communities,
+  configurationStates,
   ipAddressPools,
   type NodeResource,
   namespaces,
@@ -29,16 +31,19 @@ export interface ControllerParts extends Platform<ControllerFlags> {
   readonly further: Informers
   /** For writes that only the leader may make. It limits the time of each request. */
   readonly writer: KubeApi
+  /** Upstream has this kind since 0.15.3. Under an older release, the cache is never synced. */
+  readonly states: Informer<ConfigurationStateResource>
   readonly parse: ParseOptions
   readonly annotations: StateAnnotations
 }
 
 export function composeParts(platform: Platform<ControllerFlags>): ControllerParts {
-  const { flags, kube, clock, random, log } = platform
+  const { flags, kube, informers, clock, random, log } = platform
   return {
     ...platform,
     further: new Informers({ client: kube, clock, random, log }),
     writer: kube.within(WRITE_MS),
+    states: informers.of(configurationStates, { dispensable: true }),
     parse: parseOptions(flags, process.env.METALLB_BGP_TYPE),
     annotations: new StateAnnotations(),
   }

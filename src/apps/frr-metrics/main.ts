@@ -1,6 +1,12 @@
 /** `metallb frr-metrics`: metrics and liveness of the FRR that the speaker uses in FRR mode. Runs in FRR's image. */
-import { type HttpHandler, MetricsServer, parseTlsFlags, reviewAccess } from '../../adapters/http/index.ts'
-import { Connection, KubeClient, loadAccess } from '../../adapters/kube/index.ts'
+import {
+  type HttpHandler,
+  listenAddresses,
+  MetricsServer,
+  parseTlsFlags,
+  reviewAccess,
+} from '../../adapters/http/index.ts'
+import { ApiServerWait, Connection, KubeClient, loadAccess, podOfToken } from '../../adapters/kube/index.ts'
 import { JsonLogger } from '../../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../../adapters/metrics/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
@@ -9,11 +15,13 @@ import { systemRandom as random } from '../../adapters/system/random.ts'
 import type { Logger } from '../../ports/index.ts'
 import { endingSignal, whenAborted } from '../ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from '../flags.ts'
+import { findOwnPod } from '../own-pod.ts'
 import { frrSeries, liveness, type Query } from './answers.ts'
 
 export const frrMetricsFlags = {
   'metrics-port': { type: 'int', default: 9121, help: 'HTTPS port of the metrics' },
   'metrics-bind-address': { type: 'string', default: '0.0.0.0', help: 'address to listen on' },
+  host: { type: 'string', default: '', help: "replaces --metrics-bind-address, as in upstream's 0.14 and 0.15" },
   'metrics-path': { type: 'string', default: '/metrics', help: 'path of the metrics' },
   'tls-cert-file': { type: 'string', default: '', help: 'certificate; empty: self-signed' },
   'tls-private-key-file': { type: 'string', default: '', help: 'key of that certificate' },
@@ -24,6 +32,8 @@ export const frrMetricsFlags = {
 } as const satisfies FlagSpecs
 
 type Flags = FlagValues<typeof frrMetricsFlags>
+
+const LIVENESS_PATH = '/livez'
 
 const query: Query = (daemon, command) => queryFrrDaemon('/var/run/frr', daemon, command)
 
@@ -65,15 +75,37 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
     body: `${await metrics.text()}${await frrSeries(query, log)}`,
     type: metrics.contentType,
   })
+  // FRR must survive a restart of this process while the API server is unreachable. So until the Pod is known, the
+  // kubelet may ask for the liveness in both ways.
+  let plainPaths = [LIVENESS_PATH]
+  void hasPlainMetrics(api, flags['metrics-port'], log).then(isPlain => {
+    plainPaths = isPlain ? [LIVENESS_PATH, flags['metrics-path']] : []
+  })
   return new MetricsServer({
     clock,
     log,
     tls,
     port: flags['metrics-port'],
-    host: flags['metrics-bind-address'],
+    hosts: listenAddresses(flags.host || flags['metrics-bind-address']),
+    plainPaths: () => plainPaths,
     ...(cert && key && { certFiles: { cert, key } }),
     // kubelet asks for the liveness, and has no token.
-    authorize: async (token, verb, path) => (path === '/livez' ? 'ok' : review(token, verb, path)),
-    routes: { [flags['metrics-path']]: exposition, '/livez': liveness(query) },
+    authorize: async (token, verb, path) => (path === LIVENESS_PATH ? 'ok' : review(token, verb, path)),
+    routes: { [flags['metrics-path']]: exposition, [LIVENESS_PATH]: liveness(query) },
   })
+}
+
+/** False outside a Pod, and if the Pod cannot be read. */
+async function hasPlainMetrics(kube: KubeClient, port: number, log: Logger): Promise<boolean> {
+  const { access } = kube.connection
+  const running = await podOfToken(access)
+  if (running === undefined) return false
+  const contact = new ApiServerWait({ kube, clock, random, log })
+  try {
+    const pod = await findOwnPod({ contact, access, namespace: access.namespace ?? '', name: running.name, port })
+    return pod.hasPlainMetrics
+  } catch (error) {
+    log.error({ op: 'startup', error, msg: 'cannot read the own Pod, serving only HTTPS' })
+    return false
+  }
 }

@@ -19,7 +19,7 @@ import { RECORDS } from '../../core/kubernetes/service-records.ts'
 /** The caches that several parts read. */
 export function cachesOf(informers: Pick<Informers, 'of'>, namespace: string, node: string) {
   const state = (name: string) =>
-    informers.of(configurationStates, { namespace, fieldSelector: `metadata.name=${name}` })
+    informers.of(configurationStates, { namespace, fieldSelector: `metadata.name=${name}`, dispensable: true })
   return {
     nodes: informers.of(nodes, { project: keepOf.node }),
     services: informers.of(services, { optionalFieldSelector: LOAD_BALANCERS, project: keepOf.service }),

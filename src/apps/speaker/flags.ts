@@ -8,7 +8,12 @@ import type { FlagSpecs, FlagValues } from '../flags.ts'
 export const speakerFlags = {
   ...commonFlags,
   'node-name': { type: 'string', default: '', env: 'METALLB_NODE_NAME', help: 'name of this node (required)' },
-  host: { type: 'string', default: '', env: 'METALLB_HOST', help: 'accepted and ignored' },
+  host: {
+    type: 'string',
+    default: '',
+    env: 'METALLB_HOST',
+    help: "address of the metrics in a Pod of upstream's 0.14 or 0.15, empty for all; ignored in other Pods",
+  },
   'ml-bindaddr': {
     type: 'string',
     default: '',

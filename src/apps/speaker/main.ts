@@ -45,6 +45,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   void composed.announcing.whenLoaded().then(trimHeap)
   return {
     routes: composeRoutes(composed),
+    plainMetricsHost: platform.flags.host,
     serves: fingerprint => composed.parts.annotations.set(CERTIFICATE_ANNOTATION, fingerprint),
     tasks: composed.tasks,
   }

@@ -1,6 +1,5 @@
 /** Builds the controller's part of `--fast-endpoint-removal` and `--remove-backend-endpoints`. */
 import {
-  configurationStates,
   ENDPOINT_REMOVAL_DELAY_ANNOTATION,
   endpointSlices,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
@@ -42,7 +41,7 @@ export function deadNodes(context: ControllerContext): ControllerFeature {
   if (!isEnabled) return {}
   const remover = new EndpointRemover({
     kube: kube.within(REQUEST_MS),
-    states: informers.of(configurationStates),
+    states: context.states,
     services: informers.of(services, { whole: true }),
     slices: further.of(endpointSlices, { labelSelector: MANAGED_BY_KUBERNETES, project: onlyEndpoints }),
     nodes: nodeCache(context),

@@ -1,12 +1,12 @@
 /** Follows the prefixes of links while this controller leads and a pool needs it. Until then no code is loaded. */
 import { Informers } from '../../../adapters/kube/index.ts'
-import { configurationStates, ipAddressPools, pods } from '../../../api/index.ts'
+import { ipAddressPools, pods } from '../../../api/index.ts'
 import type { PrefixFollower } from '../../../control/controller/link-prefix/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function linkPrefixes(context: ControllerContext): ControllerFeature {
-  const { kube, writer, informers, leads, namespace, recorder, metrics, clock, random, log } = context
+  const { kube, writer, informers, states, leads, namespace, recorder, metrics, clock, random, log } = context
   const pools = informers.of(ipAddressPools, { namespace })
   let inForce: readonly Pool[] = []
   let isActive = false
@@ -20,7 +20,7 @@ export function linkPrefixes(context: ControllerContext): ControllerFeature {
       kube: writer,
       namespace,
       pools,
-      states: informers.of(configurationStates),
+      states,
       pods: further.of(pods, { namespace, project: onlyReadiness }),
       leads,
       cleared: () => void updateSoon(),

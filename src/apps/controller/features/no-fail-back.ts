@@ -1,12 +1,11 @@
 /** Builds `--no-fail-back`. Without the flag it removes the records, so that addresses return. */
-import { configurationStates, PROXY_REPLACEMENT_ANNOTATION, serviceL2Statuses, services } from '../../../api/index.ts'
+import { PROXY_REPLACEMENT_ANNOTATION, serviceL2Statuses, services } from '../../../api/index.ts'
 import { OwnerRecorder } from '../../../control/controller/owners/index.ts'
 import { lacksNodeObject, stateOf } from '../../../control/shared/config/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function noFailBack(context: ControllerContext): ControllerFeature {
-  const { flags, writer, informers, further, leads, namespace, clock, log } = context
-  const states = informers.of(configurationStates)
+  const { flags, writer, informers, states, further, leads, namespace, clock, log } = context
   const stateOn = (node: string) => states.get(stateOf(namespace, node))
   const recorder = new OwnerRecorder({
     services: informers.of(services, { whole: true }),

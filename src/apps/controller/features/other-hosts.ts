@@ -1,11 +1,10 @@
 /** Keeps the gateways and addresses that speakers report from being assigned automatically. */
-import { configurationStates, services } from '../../../api/index.ts'
+import { services } from '../../../api/index.ts'
 import { FirstReports, ReportedAddresses } from '../../../control/controller/other-hosts/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function otherHosts(context: ControllerContext): ControllerFeature {
-  const { flags, kube, informers, clusterUse, namespace, metrics, clock, log } = context
-  const states = informers.of(configurationStates)
+  const { flags, kube, informers, states, clusterUse, namespace, metrics, clock, log } = context
   const reported = new ReportedAddresses({
     states,
     services: informers.of(services, { whole: true }),

@@ -6,6 +6,6 @@ import type { ControllerContext, ControllerFeature } from './feature.ts'
 export function poolStatus(context: ControllerContext): ControllerFeature {
   const { kube, informers, allocation, namespace, metrics, clock, log } = context
   const pools = informers.of(ipAddressPools, { namespace })
-  const status = new PoolStatusController({ pools, api: kube, usage: allocation, metrics, clock, log })
+  const status = new PoolStatusController({ pools, api: kube, namespace, usage: allocation, metrics, clock, log })
   return { tasks: { afterConfig: [status] } }
 }

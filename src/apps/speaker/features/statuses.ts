@@ -37,7 +37,13 @@ export function statuses(context: SpeakerContext): SpeakerFeature {
     }),
     new ServiceStatusController(bgpStatus(bgp), {
       ...options,
-      statuses: informers.of(serviceBGPStatuses, { namespace, labelSelector, project: keepOf.status, after }),
+      statuses: informers.of(serviceBGPStatuses, {
+        namespace,
+        labelSelector,
+        project: keepOf.status,
+        after,
+        dispensable: true,
+      }),
     }),
     ...(sessions ? [new SessionStateWriter({ ...options, sessions, onPeersChange })] : []),
   ]

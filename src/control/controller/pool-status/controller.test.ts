@@ -15,7 +15,7 @@ class StatusSetup {
     this.setup = new ServiceSetup({ active })
     const { kube, metrics, clock, log, controller } = this.setup
     const pools = kube.informer(ipAddressPools)
-    this.status = new PoolStatusController({ pools, api: kube, usage: controller, metrics, clock, log })
+    this.status = new PoolStatusController({ pools, api: kube, namespace: 'metallb-system', usage: controller, metrics, clock, log })
     this.status.start()
   }
 

@@ -10,6 +10,7 @@ import {
   KubeError,
   type Logger,
   type Metrics,
+  MissingPermission,
   type Task,
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
@@ -19,6 +20,7 @@ import { PoolGauges } from './gauges.ts'
 export interface PoolStatusControllerOptions {
   readonly pools: Informer<IPAddressPoolResource>
   readonly api: KubeApi
+  readonly namespace: string
   readonly usage: UsageSource
   readonly metrics: Metrics
   readonly clock: Clock
@@ -39,10 +41,15 @@ export class PoolStatusController implements Task {
   /** Pools to update when the counters are known. */
   readonly #postponed = new Set<string>()
   readonly #subscriptions = new Subscriptions()
+  /** Before 0.15, upstream's pools have no status, and its Role does not allow writing one. */
+  readonly #permission: MissingPermission
+  #isForbidden = false
 
   constructor(options: PoolStatusControllerOptions) {
     this.#options = { debounceMs: 1000, ...options }
-    const { clock, log, metrics } = options
+    const { api, namespace, clock, log, metrics } = options
+    const permission = { type: ipAddressPools, subresource: 'status', verbs: ['update'], namespace }
+    this.#permission = new MissingPermission(api, clock, permission)
     this.#gauges = new PoolGauges(metrics)
     this.#queue = new WorkQueue({ name: this.name, clock, log, handle: key => this.#handle(key) })
   }
@@ -105,13 +112,24 @@ export class PoolStatusController implements Task {
     if (sameStatus(pool.status, status)) return 'done'
     try {
       await api.replace(ipAddressPools, { ...pool, status: { ...pool.status, ...status } }, 'status')
+      this.#permission.granted()
+      this.#isForbidden = false
       log.recovered({ controller: 'PoolStatusReconciler', pool: objectKey(pool.metadata) }, 'updated the pool status')
       return 'done'
     } catch (error) {
       if (error instanceof KubeError && error.code === 'NOT_FOUND') return 'done'
+      if (await this.#lacksPermission(error)) return 'done' // the next change of the pool's usage tries again
       log.error({ controller: 'PoolStatusReconciler', pool: objectKey(pool.metadata), error, msg: FAILED })
       return 'retry'
     }
+  }
+
+  async #lacksPermission(error: unknown): Promise<boolean> {
+    if (!(await this.#permission.explains(error))) return false
+    const msg = 'no permission to write the status of pools: only the metrics show their usage'
+    if (!this.#isForbidden) this.#options.log.warn({ controller: 'PoolStatusReconciler', error, fallback: true, msg })
+    this.#isForbidden = true
+    return true
   }
 }
 

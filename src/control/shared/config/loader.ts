@@ -173,7 +173,7 @@ export class ConfigLoader implements Task {
   }
 
   async #report(): Promise<'done' | 'retry'> {
-    return this.#reporting ? await this.#state.reconcile() : 'done'
+    return this.#reporting && this.#options.states.synced ? await this.#state.reconcile() : 'done'
   }
 
   async #reconcile(): Promise<'done' | 'retry'> {
