@@ -1,6 +1,9 @@
 /** admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration: the fields that this project reads or writes. */
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
+/** The name of MetalLB's own. */
+export const WEBHOOK_CONFIGURATION = 'metallb-webhook-configuration'
+
 export interface ValidatingWebhook {
   name: string
   clientConfig: {

@@ -7,13 +7,9 @@ import {
   secrets,
   services,
   validatingWebhookConfigurations,
-} from '../../api/index.ts'
-import {
-  CertificateRotation,
-  CONVERTED_CRD,
-  ServingPair,
   WEBHOOK_CONFIGURATION,
-} from '../../control/controller/certificates/index.ts'
+} from '../../api/index.ts'
+import { CertificateRotation, CONVERTED_CRD, ServingPair } from '../../control/controller/certificates/index.ts'
 import { type PoolUsers, webhookHandlers } from '../../control/controller/webhooks/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import { sleep, type Task } from '../../ports/index.ts'

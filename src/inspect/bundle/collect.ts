@@ -107,7 +107,7 @@ async function diagnose(live: LiveCluster, key: string, options: ExplainOptions)
   const diagnosis = diagnoseService({ ...gathered, clues }, key, options)
   if ('namesakes' in diagnosis) throw new Failed(`there is no Service ${key}`)
   const { cluster, answers, probes } = gathered
-  const { abandonedLease, lateLease, otherInstallations, webhookTrouble } = cluster
+  const { abandonedLease, lateLease, otherInstallations, webhookTrouble, leftoverWebhooks } = cluster
   // Other fields of Pods may hold secrets.
   const backends = cluster.backends?.map(({ metadata: { name, namespace }, status }) => ({
     metadata: { name, namespace },
@@ -124,6 +124,7 @@ async function diagnose(live: LiveCluster, key: string, options: ExplainOptions)
       lateLease,
       otherInstallations,
       webhookTrouble,
+      leftoverWebhooks,
       backends,
     },
   }

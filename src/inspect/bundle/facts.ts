@@ -20,6 +20,7 @@ const FACTS: Schema = {
     unread: TEXTS,
     missing: TEXTS,
     otherInstallations: TEXTS,
+    leftoverWebhooks: TEXTS,
     backends: {
       type: 'array',
       items: { type: 'object', properties: { metadata: { type: 'object' } }, required: ['metadata'] },

@@ -30,6 +30,8 @@ export interface Health {
   readonly otherInstallations?: readonly string[]
   /** Why the API server cannot call MetalLB's webhook, so that no configuration can be changed. */
   readonly webhookTrouble?: string
+  /** The ValidatingWebhookConfigurations of a former release. They are looked for only with `webhookTrouble`. */
+  readonly leftoverWebhooks?: readonly string[]
 }
 
 /** These lists are empty if they are not known. */

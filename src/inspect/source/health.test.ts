@@ -41,6 +41,20 @@ test('the test of the webhook is a dry run, of a pool that would give no address
   ])
 })
 
+test("a former release's webhook is left over only beside ours", async () => {
+  const webhook = (name: string, namespace = 'metallb-system', path = '/validate-metallb-io-v1beta1-ipaddresspool') => {
+    const webhooks = [{ name: 'pools', clientConfig: { service: { name: 'webhook-service', namespace, path } } }]
+    return object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', { name }, { webhooks })
+  }
+  const live = new FakeLiveCluster()
+  live.apiAnswer = () => ({ status: 500, text: BROKEN })
+  for (const one of [webhook('old'), webhook('other', 'other'), webhook('policy', undefined, '/validate')])
+    live.put(one)
+  assert.deepEqual((await readHealth(live, 'always')).leftoverWebhooks, [])
+  live.put(webhook('metallb-webhook-configuration'))
+  assert.deepEqual((await readHealth(live, 'always')).leftoverWebhooks, ['old'])
+})
+
 function leaseOf({ clock, namespace }: FakeLiveCluster, ageSeconds: number, change: object = {}) {
   const renewTime = new Date(clock.now() - 1000 * ageSeconds).toISOString()
   const spec = { renewTime, holderIdentity: 'controller-0', ...change }
@@ -85,7 +99,7 @@ for (const [name, { ageSeconds, spec, webhook = 'if late', isWebhookBroken, mean
     await live.clock.advanceAsync(4999)
     meanwhile?.(live)
     live.clock.advance(1)
-    const { otherInstallations, webhookTrouble, ...lease } = await reading
+    const { otherInstallations, webhookTrouble, leftoverWebhooks, ...lease } = await reading
     assert.deepEqual(Object.keys(lease), found ? [found] : [])
   })
 

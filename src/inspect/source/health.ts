@@ -2,7 +2,7 @@ import type { Health } from './cluster.ts'
 import { installationsBeside } from './installation.ts'
 import { leaseTroubleIn } from './lease.ts'
 import type { LiveCluster } from './live.ts'
-import { webhookTroubleIn } from './webhook.ts'
+import { leftoverWebhooksIn, webhookTroubleIn } from './webhook.ts'
 
 /** When the webhook is called by a dry run. `if late`: only to tell a late controller from a dead one. */
 export type WebhookTest = 'always' | 'if late' | 'never'
@@ -16,5 +16,6 @@ export async function readHealth(live: LiveCluster, test: WebhookTest): Promise<
     installationsBeside(live.namespace, live.kube),
     trouble,
   ])
-  return { ...lease, otherInstallations, webhookTrouble }
+  const health = { ...lease, otherInstallations, webhookTrouble }
+  return webhookTrouble === undefined ? health : { ...health, leftoverWebhooks: await leftoverWebhooksIn(live) }
 }

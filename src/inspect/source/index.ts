@@ -51,4 +51,4 @@ export {
   watchSnapshot,
 } from './snapshot.ts'
 export { answeredAmong, type PacketQuery, type SpeakerAnswer, SpeakerClient, silentAmong } from './speakers.ts'
-export { messageIn } from './webhook.ts'
+export { formerWebhooks, messageIn } from './webhook.ts'

@@ -1,3 +1,3 @@
-export { CONVERTED_CRD, WEBHOOK_CONFIGURATION } from './inject.ts'
+export { CONVERTED_CRD } from './inject.ts'
 export { CertificateRotation } from './rotation.ts'
 export { ServingPair } from './serving.ts'

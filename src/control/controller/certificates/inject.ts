@@ -2,7 +2,6 @@
 import type { CustomResourceDefinition, ValidatingWebhookConfigurationResource } from '../../../api/index.ts'
 import type { ObjectMeta } from '../../../core/kubernetes/object.ts'
 
-export const WEBHOOK_CONFIGURATION = 'metallb-webhook-configuration'
 export const CONVERTED_CRD = 'bgppeers.metallb.io'
 
 /** A merge patch (RFC 7396) that fails if another client has written the object in the meantime. */

@@ -7,6 +7,7 @@ import {
   type SecretResource,
   secrets,
   validatingWebhookConfigurations,
+  WEBHOOK_CONFIGURATION,
 } from '../../../api/index.ts'
 import { waitFor } from '../../../lab/wait.ts'
 import { type Certificates, type Informer, type KeyPair, KubeError } from '../../../ports/index.ts'
@@ -16,7 +17,7 @@ import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { FakeLog } from '../../../testing/system/fake-log.ts'
 import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { keysOf } from './decide.ts'
-import { CertificateRotation, ServingPair, WEBHOOK_CONFIGURATION } from './index.ts'
+import { CertificateRotation, ServingPair } from './index.ts'
 import { CHECK_MS } from './rotation.ts'
 
 const namespace = 'metallb-system'

@@ -12,6 +12,7 @@ import {
   secrets,
   type ValidatingWebhookConfigurationResource,
   validatingWebhookConfigurations,
+  WEBHOOK_CONFIGURATION,
 } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
@@ -28,14 +29,7 @@ import {
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { type Decision, decideRenewal, type HeldKeys, keysOf } from './decide.ts'
-import {
-  type BundlePatch,
-  CONVERTED_CRD,
-  calledNames,
-  patchConversion,
-  patchWebhooks,
-  WEBHOOK_CONFIGURATION,
-} from './inject.ts'
+import { type BundlePatch, CONVERTED_CRD, calledNames, patchConversion, patchWebhooks } from './inject.ts'
 import type { ServingPair } from './serving.ts'
 
 export interface RotationOptions {

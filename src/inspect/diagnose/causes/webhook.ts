@@ -11,6 +11,12 @@ const DEFAULT_PORT = 9443
 
 /** `error` is that of the API server. */
 export function whyWebhookFails(error: string, known: Known): Fault {
+  const [leftover] = known.cluster.leftoverWebhooks ?? []
+  if (leftover !== undefined)
+    return {
+      cause: `the ValidatingWebhookConfiguration ${leftover} is left over from a former release`,
+      fix: `kubectl delete validatingwebhookconfiguration ${leftover}`,
+    }
   const [pod] = podsOf('controller', known.cluster.pods)
   const port = Number(pod && settingOf(pod, 'webhook-port')) || DEFAULT_PORT
   const { cause, isAboutCertificate } = webhookErrorIn(error)

@@ -157,6 +157,15 @@ testPhase('installation', [
     SPEAKERS,
   ],
   [
+    'the webhook of a former release',
+    () => aboutService({ cluster: { webhookTrouble: 'x509', leftoverWebhooks: ['old'] } }),
+    CONTROLLER,
+    /^fail webhook: .* the ValidatingWebhookConfiguration old is left over from a former release$/,
+    '- x509',
+    'next: kubectl delete validatingwebhookconfiguration old',
+    SPEAKERS,
+  ],
+  [
     'versions differ',
     () => aboutService({ objects: withImages('example.org:5000/controller:1', 'example.org:5000/speaker') }),
     CONTROLLER,
