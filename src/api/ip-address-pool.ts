@@ -36,6 +36,9 @@ export const ipAddressPools: ResourceType<IPAddressPoolResource> = {
   namespaced: true,
 }
 
+/** Upstream read this kind until 0.13. We read it only to warn before a switch. */
+export const addressPools: ResourceType = { ...ipAddressPools, kind: 'AddressPool', plural: 'addresspools' }
+
 const serviceAllocation = record(
   {
     namespaces: texts('Namespaces whose services may use the pool.'),

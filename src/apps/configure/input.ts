@@ -14,6 +14,7 @@ export const FLAGS = {
   namespace: { type: 'string', default: 'metallb-system', help: 'namespace of MetalLB' },
   'bgp-type': { type: 'string', default: 'native', help: `whose rules apply: ${BGP_MODES.join(', ')}` },
   'strict-native': { type: 'bool', default: false, help: 'as for the controller' },
+  'lb-class': { type: 'string', default: '', help: 'as for the controller' },
   'ignore-exclude-lb': { type: 'bool', default: false, help: 'as for the speaker' },
   'accept-loss': { type: 'string', default: '', help: 'the code from a refusal, which permits that change' },
   rollback: { type: 'bool', default: false, help: 'skip a change that would harm a Service, and do not fail' },
@@ -23,11 +24,12 @@ export const FLAGS = {
 export type Flags = FlagValues<typeof FLAGS>
 
 export function settingsOf(flags: Flags): Settings {
+  const options = { hash: sha256, lbClass: flags['lb-class'], ignoreExcludeLb: flags['ignore-exclude-lb'] }
   return {
     namespace: flags.namespace,
     parse: { mode: BGP_MODES.find(mode => mode === flags['bgp-type']), strictNative: flags['strict-native'] },
     consent: flags['accept-loss'],
-    lossFinder: cluster => lossFinder(cluster, { hash: sha256, ignoreExcludeLb: flags['ignore-exclude-lb'] }),
+    lossFinder: cluster => lossFinder(cluster, options),
   }
 }
 

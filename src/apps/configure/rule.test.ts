@@ -3,7 +3,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { DHCP_INTERFACE_ANNOTATION } from '../../api/index.ts'
-import { decide, formatEdit, readRequest, type Settings, warningsOf } from '../../control/configure/index.ts'
+import {
+  beforeInstalling,
+  decide,
+  formatEdit,
+  readRequest,
+  type Settings,
+  warningsOf,
+} from '../../control/configure/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { lossFinder } from '../../inspect/plan/losses.ts'
 import { locate } from '../../inspect/source/index.ts'
@@ -22,6 +29,10 @@ const PEER = peer('router', { ...ROUTER, passwordSecret: { name: 'key' } })
 const DHCP = withMetadata(WIDE, { annotations: { [DHCP_INTERFACE_ANNOTATION]: 'eth0' } })
 const web = (spec = {}) => service('web', '192.0.2.200', spec)
 
+/** As MetalLB leaves a Service. Upstream used the older prefix until 0.14. */
+const assigned = (resource: KubeObject, prefix = 'metallb.io') =>
+  withMetadata(resource, { annotations: { [`${prefix}/ip-allocated-from-pool`]: 'lan' } })
+
 interface Scene {
   wanted: KubeObject[]
   /** The chart's objects. */
@@ -29,9 +40,11 @@ interface Scene {
   former?: KubeObject[]
   others?: KubeObject[]
   consent?: string
+  addressPools?: KubeObject[]
 }
 
-async function decisionOn({ wanted, stored = [WIDE, L2], former = stored, others = [web()], consent = '' }: Scene) {
+async function requestFor(scene: Scene) {
+  const { wanted, stored = [WIDE, L2], former = stored, others = [web()], consent = '', addressPools } = scene
   const located = (objects: KubeObject[]) => objects.map(one => locate(one, namespace))
   const objects = located([
     ...stored.map(one => withMetadata(one, { labels: { 'metallb.io/helm-entry': one.metadata.name } })),
@@ -46,9 +59,16 @@ async function decisionOn({ wanted, stored = [WIDE, L2], former = stored, others
     namespace,
     parse: {},
     consent,
-    lossFinder: cluster => lossFinder(cluster, { hash: sha256 }),
+    lossFinder: cluster => lossFinder({ ...cluster, addressPools }, { hash: sha256 }),
   }
-  return decide(await readRequest({ list }, settings, { wanted: located(wanted), former: located(former) }))
+  return readRequest({ list }, settings, { wanted: located(wanted), former: located(former) })
+}
+
+const decisionOn = async (scene: Scene) => decide(await requestFor(scene))
+
+async function previewOf(scene: Scene) {
+  const request = await requestFor(scene)
+  return beforeInstalling(request, decide(request))
 }
 
 const forTeam = (team: string) => lan({ serviceAllocation: { namespaceSelectors: [{ matchLabels: { team } }] } })
@@ -67,7 +87,12 @@ const REFUSED: Record<string, [Scene, RegExp]> = {
   'no entries': [{ wanted: [] }, ADDRESS],
   'a pool for other namespaces': [{ stored: [forTeam('a')], wanted: [forTeam('b')] }, ADDRESS],
   'the removal of a DHCP pool': [{ stored: [DHCP, L2], wanted: [L2] }, ADDRESS],
-  'a loss for a Service with a class': [{ wanted: [], others: [web({ loadBalancerClass: 'a' })] }, ADDRESS],
+  'a loss for a Service with a class': [{ wanted: [], others: [assigned(web({ loadBalancerClass: 'a' }))] }, ADDRESS],
+  'another range after MetalLB was removed': [{ stored: [], wanted: [NARROW, L2], others: [assigned(web())] }, ADDRESS],
+  'another range after upstream 0.13 was removed': [
+    { stored: [], wanted: [NARROW, L2], others: [assigned(web(), 'metallb.universe.tf')] },
+    ADDRESS,
+  ],
   'a loss beside an invalid object': [
     { wanted: [], others: [web(), peer('bad', { ...ROUTER, bfdProfile: 'none' })] },
     ADDRESS,
@@ -91,6 +116,17 @@ const HARMLESS: Record<string, Scene> = {
   'the removal of free addresses': { wanted: [pool('lan', ['192.0.2.128/25']), L2] },
   'a renamed pool': renamedBehind('metallb-configure'),
   'BGP in the place of layer 2': { wanted: [WIDE, BGP, PEER] },
+  'the same range after MetalLB was removed': { stored: [], wanted: [WIDE, L2], others: [assigned(web())] },
+  "a first pool beside other load balancers' Services": {
+    stored: [],
+    wanted: [NARROW, L2],
+    others: [web(), assigned(service('copied', '203.0.113.1', { loadBalancerClass: 'other' }))],
+  },
+  "a smaller range that had another load balancer's address": {
+    wanted: [NARROW, L2],
+    others: [web({ loadBalancerClass: 'other' })],
+  },
+  'an entry beside a loss that it cannot prevent': { stored: [forTeam('b')], wanted: [forTeam('b'), L2] },
   'other nodes': { wanted: [WIDE, ON_N2] },
   'no entries, if no Service has their addresses': {
     wanted: [],
@@ -134,3 +170,35 @@ test('a consent counts for one change, of these objects and these Services', asy
   ]
   for (const scene of otherChanges) await assert.rejects(decisionOn({ ...scene, consent }), ADDRESS)
 })
+
+const OLD_POOL = ours('AddressPool', 'first', { protocol: 'layer2', addresses: ['192.0.2.200-192.0.2.210'] })
+/** The values have no entries, and the pools are the user's own. */
+const switchWith = (others: KubeObject[], addressPools: KubeObject[] = []): Scene => ({
+  stored: [],
+  wanted: [],
+  others,
+  addressPools,
+})
+
+const REFUSED_SWITCHES: Record<string, [Scene, RegExp]> = {
+  'an AddressPool': [switchWith([web(), NARROW, L2], [OLD_POOL]), /its address 192.0.2.200 .*AddressPool first/],
+  'only AddressPools': [switchWith([web()], [OLD_POOL]), /its address 192.0.2.200 .*AddressPool first/],
+  "an AddressPool's successor without an advertisement": [switchWith([web(), WIDE], [OLD_POOL]), ANNOUNCEMENT],
+  'a pool whose selectors match no namespace': [switchWith([web(), forTeam('b'), L2]), /its address .*namespace/],
+}
+for (const [what, [scene, message]] of Object.entries(REFUSED_SWITCHES))
+  test(`a switch with ${what} needs the consent`, async () => {
+    const refusal = await previewOf(scene).then(String, error => error.message)
+    assert.match(refusal, message)
+    const { accepted } = await previewOf({ ...scene, consent: refusal.split('acceptLoss=')[1] })
+    assert.partialDeepStrictEqual(accepted, [{ service: 'default/web' }])
+  })
+
+const HARMLESS_SWITCHES: Record<string, Scene> = {
+  'pools that keep every address': switchWith([web(), WIDE, L2]),
+  'no pool yet, because they are restored afterwards': switchWith([assigned(web())]),
+  'a Service that requests another address': switchWith([web({ loadBalancerIP: '192.0.2.7' }), WIDE, L2]),
+  'an unused AddressPool': switchWith([service('new'), NARROW, L2], [OLD_POOL]),
+}
+for (const [what, scene] of Object.entries(HARMLESS_SWITCHES))
+  test(`a switch with ${what} needs no consent`, async () => assert.deepEqual((await previewOf(scene)).accepted, []))

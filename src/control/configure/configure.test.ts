@@ -83,7 +83,10 @@ test("only the chart's finished Jobs expire", async () => {
 })
 
 const HARMFUL: Partial<ConfigureOptions> = {
-  lossFinder: () => () => [{ service: 'default/web', address: '192.0.2.1', what: 'address' }],
+  lossFinder: () => configuration =>
+    configuration.some(({ metadata }) => metadata.name === 'old')
+      ? []
+      : [{ service: 'default/web', address: '192.0.2.1', what: 'address' }],
 }
 const appliedIn = async (kube: FakeKube) => (await kube.get(secrets, { namespace, name: SECRET })).data?.applied
 

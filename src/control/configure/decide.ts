@@ -3,7 +3,7 @@ import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { shortList } from '../../core/text/words.ts'
 import { type Change, nameOf, withEntryLabel } from './change.ts'
 import { type Edit, editsOf, formatEdit, withEdits } from './edits.ts'
-import { consentCode, type FindLosses, formatLoss, type Loss, LossRefused } from './loss.ts'
+import { type FindLosses, formatLoss, type Loss, requireConsent } from './loss.ts'
 import { plan, type Step } from './plan.ts'
 import { InvalidValues } from './problems.ts'
 
@@ -36,6 +36,18 @@ export function decide(request: Request): Decision {
   return new Decider({ ...request, wanted: marked(request.wanted), former: marked(request.former) }).run()
 }
 
+/**
+ * A release can also take an address without any edit, if it reads the stored pools differently than the one that
+ * runs. The Job comes too late to prevent that, so only `npm run deploy` calls this. @throws LossRefused
+ */
+export function beforeInstalling(request: Request, decision: Decision): Decision {
+  // A consent to edits covers all losses that the configuration then has.
+  if (decision.accepted.length > 0) return decision
+  const losses = request.findLosses(withEdits(request.stored, decision.edits))
+  if (losses.length > 0) requireConsent(request.consent, [], losses)
+  return { ...decision, accepted: losses }
+}
+
 export function warningsOf({ accepted, skipped }: Decision): string[] {
   return [
     ...accepted.map(loss => `${formatLoss(loss)}, and acceptLoss permits that.`),
@@ -50,12 +62,15 @@ export function warningsOf({ accepted, skipped }: Decision): string[] {
 class Decider {
   readonly #request: Request
   readonly #all: readonly Edit[]
+  /** The losses that happen without any edit, and so are no reason against one. */
+  readonly #unavoidable: readonly Loss[]
   #chosen: readonly Edit[] = []
   #accepted: readonly Loss[]
 
   constructor(request: Request) {
     this.#request = request
     this.#all = editsOf(request, request.former)
+    this.#unavoidable = request.findLosses(request.stored)
     this.#accepted = request.accepted ?? []
   }
 
@@ -89,16 +104,16 @@ class Decider {
   #chooseWithConsent(group: readonly Edit[]): void {
     const edits = this.#with(group)
     const losses = this.#lossesOf(edits)
-    if (this.#request.consent !== consentCode(group, losses)) throw new LossRefused(group, losses)
+    requireConsent(this.#request.consent, group, losses)
     this.#accepted = losses
     this.#chosen = edits
   }
 
   #reasonsAgainst(edits: readonly Edit[]): string[] {
     try {
-      const accepted = new Set(this.#accepted.map(formatLoss))
+      const tolerated = new Set([...this.#accepted, ...this.#unavoidable].map(formatLoss))
       const losses = this.#lossesOf(edits).map(formatLoss)
-      return losses.filter(loss => !accepted.has(loss))
+      return losses.filter(loss => !tolerated.has(loss))
     } catch (error) {
       if (error instanceof InvalidValues) return [error.message]
       throw error

@@ -10,6 +10,8 @@ export interface Loss {
   readonly service: string
   readonly address: string
   readonly what: 'address' | 'announcement'
+  /** Set if the stored configuration does not keep it either, so that the edits alone do not explain the loss. */
+  readonly cause?: string
 }
 
 /** What Services would lose if this became the whole configuration. */
@@ -20,7 +22,7 @@ export function formatLoss({ service, address, what }: Loss): string {
 }
 
 /** It depends on the versions of the objects, so a code that stays in reused values never matches again. */
-export function consentCode(edits: readonly Edit[], losses: readonly Loss[]): string {
+function consentCode(edits: readonly Edit[], losses: readonly Loss[]): string {
   const versions = edits.map(({ before }) => before && versionOf(before))
   const text = JSON.stringify([versions, edits.map(formatEdit), losses.map(formatLoss)])
   // The word keeps YAML from reading a number.
@@ -33,16 +35,27 @@ function versionOf(object: KubeObject): string {
   return [object.metadata.uid, object.metadata.generation, appliedAt].join()
 }
 
+/** `consent` is the value `acceptLoss`. @throws LossRefused */
+export function requireConsent(consent: string, edits: readonly Edit[], losses: readonly Loss[]): void {
+  if (consent !== consentCode(edits, losses)) throw new LossRefused(edits, losses)
+}
+
+export function explainLoss(loss: Loss): string {
+  return loss.cause === undefined ? formatLoss(loss) : `${formatLoss(loss)} (${loss.cause})`
+}
+
 export class LossRefused extends Error {
   constructor(edits: readonly Edit[], losses: readonly Loss[]) {
-    const lines = [
-      ...losses.map(loss => `${formatLoss(loss)}.`),
-      'That is because the values would:',
-      ...edits.map(edit => `- ${formatEdit(edit)}`),
-      'If you do not want that, keep the old entries and ranges: a list replaces the former one, ' +
-        'and helm upgrade needs --reset-then-reuse-values.',
-      `If you do, repeat the command with --set acceptLoss=${consentCode(edits, losses)}`,
-    ]
+    const lines = losses.map(loss => `${explainLoss(loss)}.`)
+    if (edits.length === 0) lines.push('If you do not want that, correct the pools first.')
+    else
+      lines.push(
+        'That is because the values would:',
+        ...edits.map(edit => `- ${formatEdit(edit)}`),
+        'If you do not want that, keep the old entries and ranges: a list replaces the former one, ' +
+          'and helm upgrade needs --reset-then-reuse-values.',
+      )
+    lines.push(`If you do, repeat the command with --set acceptLoss=${consentCode(edits, losses)}`)
     super(lines.join('\n'))
   }
 }

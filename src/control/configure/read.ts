@@ -22,6 +22,8 @@ export interface ClusterObjects {
   readonly namespaces: readonly KubeObject[]
   readonly services: readonly ServiceResource[]
   readonly endpointSlices: readonly EndpointSliceResource[]
+  /** Those of upstream's 0.13. The Job does not read them, because the chart has refused them before it runs. */
+  readonly addressPools?: readonly KubeObject[]
 }
 
 export interface Settings {

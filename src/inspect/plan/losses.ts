@@ -1,20 +1,31 @@
-/** Which Services would lose an address or its last announcement with another configuration. */
-import { groupObjects, parseService, type ServiceResource } from '../../api/index.ts'
+/** Which Services would lose the address in their status, or its last announcement, with a configuration. */
+import { groupObjects, type IPAddressPoolResource, parseService, type ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects, FindLosses, Loss } from '../../control/configure/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
+import { type Address, formatAddress, parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
+import { annotationOf, handlesClass } from '../../core/kubernetes/service.ts'
+import { recordOf } from '../../core/kubernetes/service-records.ts'
+import { formatReason } from '../../core/reasons/reason.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { endpointsEverywhere } from './assumed-endpoints.ts'
 import { type PlannedService, planCluster } from './plan.ts'
 
 type Plans = ReadonlyMap<string, PlannedService>
 
+/** The plans of one Service: in the cluster as it is, and with healthy nodes and endpoints. */
+type Views = readonly (PlannedService | undefined)[]
+
+/** The Service itself asks for another address, so it is meant to give up the one that it has. */
+const REQUESTED_MOVES: readonly string[] = ['differentIPRequested', 'differentPoolRequested']
+
 /**
  * It plans the cluster as it is, and also with healthy nodes and endpoints: a Service without Pods needs its
  * advertisement when they return. The speakers' Pods are ignored, because an upgrade is replacing them.
  */
-export function lossFinder(cluster: ClusterObjects, options: ExplainOptions): FindLosses {
-  const services = cluster.services.filter(({ status }) => status?.loadBalancer?.ingress?.length).map(withoutClass)
+export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }: ExplainOptions): FindLosses {
+  const { addressPools = [] } = cluster
+  const pools = [...cluster.configuration.filter(isPool), ...addressPools]
+  const services = cluster.services.filter(service => hasAddressOfMetallb(service, pools, lbClass)).map(withoutClass)
   const actual = { ...cluster, services }
   const healthy = {
     ...actual,
@@ -25,12 +36,43 @@ export function lossFinder(cluster: ClusterObjects, options: ExplainOptions): Fi
     [actual, healthy].map(view => plansOf({ ...view, configuration }, options))
   const before = plansWith(cluster.configuration)
   return configuration => {
+    // Until the first pool is created, as after a new installation, the controller leaves every status as it is.
+    if (pools.length === 0 && !configuration.some(isPool)) return []
     const after = plansWith(configuration)
-    return services.flatMap(service => lossesOf(service, before, after))
+    return services.flatMap(resource => {
+      const { key, ingress } = parseService(resource)
+      const viewsIn = (plans: readonly Plans[]) => plans.map(view => view.get(key))
+      return ingress.flatMap(({ address }): Loss | [] => {
+        const loss = address && lossOf(address, viewsIn(before), viewsIn(after), addressPools)
+        return loss ? { service: key, address: formatAddress(address), ...loss } : []
+      })
+    })
   }
 }
 
-/** The same upgrade may have changed the controller's class. So each Service with an address of a pool counts. */
+/**
+ * False for the Services of another load balancer. MetalLB records the pool on a Service, except in early releases of
+ * 0.13. A Service of another class needs both signs, and then counts because an upgrade may have changed the class.
+ */
+export function hasAddressOfMetallb(resource: ServiceResource, pools: readonly KubeObject[], lbClass: string): boolean {
+  if (!resource.status?.loadBalancer?.ingress?.length) return false
+  const service = parseService(resource)
+  const isRecorded = (recordOf(service, 'pool') ?? annotationOf(service, 'ip-allocated-from-pool')) !== undefined
+  const isInPool = () => service.ingress.some(({ address }) => address && poolWith(address, pools))
+  return handlesClass(service, lbClass) ? isRecorded || isInPool() : isRecorded && isInPool()
+}
+
+function isPool({ kind }: KubeObject): boolean {
+  return kind === 'IPAddressPool'
+}
+
+/** Only the ranges count here, and not whom the pool admits. */
+function poolWith(address: Address, pools: readonly KubeObject[]): KubeObject | undefined {
+  return (pools as readonly IPAddressPoolResource[]).find(({ spec }) =>
+    spec?.addresses?.map(parseAddressEntry).some(entry => 'range' in entry && rangeContains(entry.range, address)),
+  )
+}
+
 function withoutClass(service: ServiceResource): ServiceResource {
   return { ...service, spec: { ...service.spec, loadBalancerClass: undefined } }
 }
@@ -48,15 +90,27 @@ function plansOf(cluster: ClusterObjects, options: ExplainOptions): Plans {
   return valid.length < configuration.length ? plansOf({ ...cluster, configuration: valid }, options) : new Map()
 }
 
-function lossesOf(resource: ServiceResource, before: readonly Plans[], after: readonly Plans[]): Loss[] {
-  const { key: service, ingress } = parseService(resource)
-  const loses = (has: (planned: PlannedService | undefined) => boolean | undefined) =>
-    before.some((plans, view) => has(plans.get(service)) && !has(after[view]!.get(service)))
-  const addresses = ingress.flatMap(({ address }) => (address ? formatAddress(address) : []))
-  return addresses.flatMap((address): Loss | [] => {
-    if (loses(planned => planned?.addresses.includes(address))) return { service, address, what: 'address' }
-    if (loses(planned => planned?.announcements.some(one => one.address === address)))
-      return { service, address, what: 'announcement' }
-    return []
-  })
+/** `before` are the plans with the stored configuration, as this release reads it. */
+function lossOf(
+  address: Address,
+  before: Views,
+  after: Views,
+  addressPools: readonly KubeObject[],
+): Pick<Loss, 'what' | 'cause'> | undefined {
+  const text = formatAddress(address)
+  const keeps = (planned: PlannedService | undefined) => planned?.addresses.includes(text)
+  const announces = (planned: PlannedService | undefined) => planned?.announcements.some(one => one.address === text)
+  const addressPool = poolWith(address, addressPools)
+  const unread = addressPool && `it is from AddressPool ${addressPool.metadata.name}, which this release does not read`
+
+  if (!after.every(keeps)) {
+    if (before.every(keeps)) return { what: 'address' }
+    const reasons = after[0]?.reasons ?? []
+    if (reasons.some(({ code }) => REQUESTED_MOVES.includes(code))) return undefined
+    return { what: 'address', cause: unread ?? (reasons[0] && formatReason(reasons[0])) }
+  }
+  // An AddressPool announces its addresses without an advertisement.
+  if (unread && !after.some(announces)) return { what: 'announcement', cause: unread }
+  if (before.some((planned, view) => announces(planned) && !announces(after[view]))) return { what: 'announcement' }
+  return undefined
 }

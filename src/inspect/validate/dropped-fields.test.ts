@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { communities, frrConfigurations } from '../../api/index.ts'
+import { addressPools, communities, frrConfigurations } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
@@ -28,4 +28,12 @@ test('a kind that may not be listed gets a note, and one that the cluster lacks 
   }
   const { notes } = await withDroppedFields({ valid: true, problems: [], notes: [] }, kube)
   assert.match(notes.join(), /^BGPPeer could not be listed/)
+})
+
+test('an AddressPool of 0.13 is named, with the way to replace it', async () => {
+  const kube = new FakeKube()
+  kube.put(addressPools, stored('lb', { addresses: ['192.0.2.0/24'] }))
+  const { problems } = await withDroppedFields({ valid: true, problems: [], notes: [] }, kube)
+  assert.partialDeepStrictEqual(problems, [{ kind: 'AddressPool', name: 'a', severity: 'warning' }])
+  assert.match(problems[0]!.hint!, /create an IPAddressPool/)
 })

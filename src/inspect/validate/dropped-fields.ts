@@ -1,9 +1,9 @@
-/** Names the fields of stored objects that a switch to this release would drop. */
-import { configurationKinds, droppedFields } from '../../api/index.ts'
+/** Names what a switch to this release would drop: fields of a newer release, and the AddressPools of 0.13. */
+import { addressPools, configurationKinds, droppedFields } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import { factOf } from '../source/index.ts'
+import { factOf, tried } from '../source/index.ts'
 import type { Verdict } from './check.ts'
 
 /**
@@ -20,9 +20,10 @@ export async function withDroppedFields(verdict: Verdict, kube: Pick<KubeApi, 'l
   const others = verdict.problems.filter(problem => !keys.has(keyOf(problem)))
   const unread = lists.filter(({ state }) => state !== 'read' && state !== 'missing').map(({ kind }) => kind)
   const note = `${unread.join(', ')} could not be listed in all namespaces to look for fields of a newer release`
+  const oldPools = (await tried(kube.list(addressPools, {}))) ?? []
   return {
     ...verdict,
-    problems: [...others, ...dropped],
+    problems: [...others, ...dropped, ...oldPools.map(unreadPool)],
     notes: unread.length === 0 ? verdict.notes : [...verdict.notes, note],
   }
 }
@@ -39,4 +40,19 @@ function problemsOf(object: KubeObject): Problem[] {
     message: 'the CRDs of this release lack this field, and applying them drops it',
     hint: 'if you need it, switch to a release that has it',
   }))
+}
+
+/** Upstream's webhook refuses a pool that overlaps another. Without it, upstream keeps the last valid configuration. */
+function unreadPool({ metadata: { namespace, name } }: KubeObject): Problem {
+  return {
+    severity: 'warning',
+    kind: addressPools.kind,
+    namespace,
+    name,
+    path: 'kind',
+    message: 'this kind ended with MetalLB 0.13, so this release neither assigns nor announces its addresses',
+    hint:
+      "before the switch, delete upstream's ValidatingWebhookConfiguration, " +
+      'create an IPAddressPool with the same addresses and an advertisement, and then delete the AddressPool',
+  }
 }

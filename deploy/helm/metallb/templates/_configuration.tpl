@@ -104,6 +104,9 @@ spec:
         - --bgp-type={{ include "metallb.bgpType" . | default "native" }}
         - --strict-native={{ dig "flags" "strict-native" false $controller }}
         - --ignore-exclude-lb={{ dig "flags" "ignore-exclude-lb" (.Values.speaker.ignoreExcludeLB | default false) .Values.speaker }}
+        {{- with dig "flags" "lb-class" .Values.loadBalancerClass $controller }}
+        - {{ print "--lb-class=" . | quote }}
+        {{- end }}
         {{- if $isRollback }}
         - --rollback
         {{- else if .Values.acceptLoss }}
