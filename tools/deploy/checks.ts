@@ -5,11 +5,14 @@ import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains }
 import type { DataPlane } from '../../src/core/kubernetes/data-plane.ts'
 import { type KubeObject, objectKey } from '../../src/core/kubernetes/object.ts'
 import { EXCLUDE_LABEL, handlesClass } from '../../src/core/kubernetes/service.ts'
+import { hasAddressOfMetallb } from '../../src/inspect/plan/index.ts'
+import { containerOf } from '../../src/inspect/source/index.ts'
 import { check } from '../../src/inspect/validate/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
 import { type ClusterState, isReady, NAMESPACE, type Node } from './cluster.ts'
 import type { Values } from './helm.ts'
 import { runsServiceLb } from './k3s.ts'
+import { isComponent, isWorkload, podOf } from './running.ts'
 
 export interface Finding {
   /** An error stops the command. */
@@ -29,8 +32,12 @@ export const error = (message: string): Finding => ({ severity: 'error', message
 export const note = (message: string): Finding => ({ severity: 'note', message })
 export const warning = (message: string): Finding => ({ severity: 'warning', message })
 
+export const formatFinding = ({ severity, message }: Finding): string => `${severity}: ${message}`
+
 /** Nodes do not report the length of their prefix. */
 const USUAL_PREFIX_LENGTH = { ipv4: 24, ipv6: 64 }
+
+const MIN_MILLICORES = 100
 
 export function checkCluster(facts: Facts): Finding[] {
   const checks = [checkPlacement, checkOtherLoadBalancer, checkKubeProxy, checkConfiguration, checkNetwork]
@@ -42,12 +49,30 @@ export function* checkNodes(nodes: readonly Node[], registry: string | undefined
   if (!nodes.some(isReady)) yield error('no node is ready')
   for (const { metadata } of nodes.filter(node => !isReady(node)))
     yield warning(`${metadata.name} is not ready, and is skipped`)
-  for (const { metadata, status } of nodes.filter(isReady)) {
+  for (const node of nodes.filter(isReady)) {
+    const { metadata, status } = node
     const { architecture, osImage, containerRuntimeVersion: runtime } = status.nodeInfo
     if (!(architecture in ARCHITECTURES))
       yield error(`${metadata.name} is ${architecture}, for which there is no image`)
-    if (registry === undefined && (osImage.startsWith('Talos') || !runtime.startsWith('containerd:')))
+    if (registry === undefined && needsRegistry(node))
       yield error(`${metadata.name} (${osImage}, ${runtime}) has no ctr that could import images: add --registry`)
+  }
+}
+
+export function needsRegistry({ status: { nodeInfo } }: Node): boolean {
+  return nodeInfo.osImage.startsWith('Talos') || !nodeInfo.containerRuntimeVersion.startsWith('containerd:')
+}
+
+/** A limit that suits upstream's Go programs can be too low for the start of Node.js. */
+export function* checkCpuLimits(objects: readonly KubeObject[]): Iterable<Finding> {
+  for (const workload of objects.filter(isWorkload).filter(object => isComponent(object, 'speaker'))) {
+    const limit = String(containerOf(podOf(workload))?.resources?.limits?.cpu)
+    const millicores = Number.parseFloat(limit) * (limit.endsWith('m') ? 1 : 1000)
+    if (millicores < MIN_MILLICORES)
+      yield note(
+        `the speakers keep their CPU limit of ${limit}, which delays their first announcement after a start, ` +
+          `with 25m by a minute. Raise it to at least ${MIN_MILLICORES}m`,
+      )
   }
 }
 
@@ -66,15 +91,15 @@ function* checkPlacement({ nodes, values: { controller, speaker, highAvailabilit
     yield note('only one controller runs: for a standby, add --set controller.replicas=2')
 }
 
-function* checkOtherLoadBalancer({ nodes, pods, services, values }: Facts): Iterable<Finding> {
+function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, values }: Facts): Iterable<Finding> {
   if (values.loadBalancerClass) return
   const remedy = 'turn it off (k3s: --disable=servicelb), or set loadBalancerClass (docs/guide/class.md)'
   const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
   const service = services.find(
-    ({ metadata: { annotations = {} }, spec = {}, status }) =>
-      handlesClass(spec, '') &&
-      status?.loadBalancer?.ingress?.length &&
-      !Object.keys(annotations).some(name => name.endsWith('/ip-allocated-from-pool')),
+    one =>
+      handlesClass(one.spec ?? {}, '') &&
+      one.status?.loadBalancer?.ingress?.length &&
+      !hasAddressOfMetallb(one, [...pools, ...addressPools], ''),
   )
   const server = nodes.filter(isReady).find(runsServiceLb)
   if (pod) yield error(`another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)

@@ -1,6 +1,7 @@
 /** The cluster that the user confirms, and MetalLB's place in it. */
 import { parse } from 'yaml'
 import {
+  addressPools,
   type DaemonSetResource,
   type DeploymentResource,
   ipAddressPools,
@@ -8,8 +9,11 @@ import {
   type PodResource,
   parseNode,
   type ServiceResource,
+  validatingWebhookConfigurations,
 } from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
+import { formerWebhooks } from '../../src/inspect/source/index.ts'
+import type { ClusterStatus } from '../../src/inspect/status/index.ts'
 import type { ListOptions } from '../../src/ports/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
 import type { Kubeconfig } from './kubeconfig.ts'
@@ -33,9 +37,19 @@ export interface ClusterState {
   readonly services: readonly ServiceResource[]
   readonly workloads: readonly Workload[]
   readonly pools: readonly KubeObject[]
+  /** Those of upstream's 0.13. */
+  readonly addressPools: readonly KubeObject[]
   /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
   readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
 }
+
+/** What `metallbctl status` prints as JSON. */
+export interface Status extends Pick<ClusterStatus, 'problems' | 'routers'> {
+  readonly unread: readonly string[]
+}
+
+/** Its exit codes for: nothing fails, something does, and a part is not known. */
+const STATUS_CODES = [0, 1, 2]
 
 /** Each program's names for the same flags. */
 const PROGRAMS = {
@@ -65,8 +79,8 @@ export class Cluster {
     return exec(['helm', ...args, ...this.#flagsOf('helm')], options)
   }
 
-  metallbctl(...args: string[]): Promise<string> {
-    return exec([...PROGRAMS.metallbctl.argv, ...args, ...this.#flagsOf('metallbctl')])
+  metallbctl(args: readonly string[], options?: ExecOptions): Promise<string> {
+    return exec([...PROGRAMS.metallbctl.argv, ...args, ...this.#flagsOf('metallbctl')], options)
   }
 
   #flagsOf(program: Program): string[] {
@@ -75,15 +89,38 @@ export class Cluster {
 
   /** A command for the user to type in the checkout, when the copy of the kubeconfig is gone. */
   lineOf(program: Program, args: readonly string[]): string {
-    const { context, origin } = this.#kubeconfig
     const names = PROGRAMS[program]
-    const line = shellLine([...names.argv, ...args, names.context, context, names.namespace, this.namespace])
-    return origin === undefined ? line : `KUBECONFIG=${shellLine([origin])} ${line}`
+    return this.#lineOf([
+      ...names.argv,
+      ...args,
+      names.context,
+      this.#kubeconfig.context,
+      names.namespace,
+      this.namespace,
+    ])
   }
 
-  /** It leaves out the users' Services: one without Pods is no failure of the installation. */
-  status(...flags: string[]): Promise<string> {
-    return this.metallbctl('status', '--selector', 'app.kubernetes.io/name=metallb', ...flags)
+  /** Another run of this command, which finds the namespace by itself. */
+  deployLine(args: readonly string[]): string {
+    return this.#lineOf(['npm', 'run', 'deploy', '--', ...args, '--context', this.#kubeconfig.context])
+  }
+
+  #lineOf(argv: readonly string[]): string {
+    const { origin } = this.#kubeconfig
+    return origin === undefined ? shellLine(argv) : `KUBECONFIG=${shellLine([origin])} ${shellLine(argv)}`
+  }
+
+  async status(): Promise<Status> {
+    return JSON.parse(await this.metallbctl(['status', '--output=json'], { exitCodes: STATUS_CODES }))
+  }
+
+  statusText(): Promise<string> {
+    return this.metallbctl(['status'], { exitCodes: STATUS_CODES })
+  }
+
+  /** The names of the webhook configurations that would refuse every pool beside our controller. */
+  async formerWebhooks(): Promise<string[]> {
+    return formerWebhooks(await this.list(validatingWebhookConfigurations), this.namespace)
   }
 
   async apply(object: object): Promise<void> {
@@ -92,12 +129,13 @@ export class Cluster {
   }
 
   async read(): Promise<ClusterState> {
-    const [nodes, pods, services, workloads, pools, [proxy]] = await Promise.all([
+    const [nodes, pods, services, workloads, pools, oldPools, [proxy]] = await Promise.all([
       this.#nodes(),
       this.#list<PodResource>('pods', '--all-namespaces'),
       this.#list<ServiceResource>('services', '--all-namespaces'),
       this.#list<Workload>('deployments,daemonsets', '--all-namespaces', '--show-managed-fields'),
       this.list(ipAddressPools),
+      this.list(addressPools),
       this.#list<ConfigMap>('configmaps', '--namespace=kube-system', '--field-selector=metadata.name=kube-proxy'),
     ])
     return {
@@ -106,6 +144,7 @@ export class Cluster {
       services,
       workloads,
       pools,
+      addressPools: oldPools,
       kubeProxy: parse(proxy?.data?.['config.conf'] ?? '') ?? undefined,
     }
   }

@@ -12,17 +12,12 @@ import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.
 import { shortList } from '../../src/core/text/words.ts'
 import type { Finding } from './checks.ts'
 import type { Cluster, ClusterState } from './cluster.ts'
+import type { Values } from './helm.ts'
 import { argsOf } from './k3s.ts'
 
 /** The options that run in the node agent, by their names in the values. */
 const OPTIONS = { keepConnections: 'keeping connections', avoidDeadNodes: 'avoiding dead nodes' }
 type Option = keyof typeof OPTIONS
-
-export interface ProtectionValues extends Partial<Record<Option, { enabled?: boolean | null }>> {
-  readonly highAvailability?: boolean
-  readonly fastEndpointRemoval?: { enabled?: boolean | null }
-  readonly controller?: object & { flags?: Record<string, unknown> }
-}
 
 export type Evidence = Pick<ClusterState, 'nodes' | 'pods' | 'kubeProxy'>
 type Reader = Pick<Cluster, 'list'>
@@ -38,8 +33,8 @@ export interface Fit {
 export async function fitToDataPlane(
   cluster: Reader,
   evidence: Evidence,
-  values: ProtectionValues,
-  installed?: ProtectionValues,
+  values: Values,
+  installed?: Values,
 ): Promise<Fit> {
   // kube-proxy's settings often stay when a CNI has replaced it.
   const dataPlane = (await findReplacement(cluster, evidence.pods)) ?? findIpvs(evidence)
@@ -82,7 +77,7 @@ function obstaclesOf(dataPlane: DataPlane | undefined, { nodes }: Evidence): Map
   return obstacles.set('avoidDeadNodes', dataPlane.message)
 }
 
-function whatRemains(values: ProtectionValues, obstacles: ReadonlyMap<Option, string>, failsBack: boolean): string {
+function whatRemains(values: Values, obstacles: ReadonlyMap<Option, string>, failsBack: boolean): string {
   const remaining = ['the failover of addresses']
   for (const option of Object.keys(OPTIONS) as Option[])
     if (!obstacles.has(option) && values[option]?.enabled !== false) remaining.push(OPTIONS[option])

@@ -32,6 +32,8 @@ export function describePlan(plan: Plan, { importImage }: Options): string {
     )
   else lines.push(`- push the images to ${registry}`)
   if (plan.pullSecret) lines.push(`- store your login for that registry in the Secret ${PULL_SECRET}`)
+  for (const name of plan.formerWebhooks)
+    lines.push(`- delete the former release's ValidatingWebhookConfiguration ${name}, which would refuse every pool`)
   if (change) lines.push(...describeChange(change, cluster.namespace))
   if (change && ready.length < nodes.length)
     lines.push("- force the deletion of MetalLB's Pods on nodes that are not ready, if the rollout waits")

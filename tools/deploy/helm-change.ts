@@ -1,27 +1,28 @@
 /** Installs, upgrades or takes over a Helm release. */
 import { formatEdit, warningsOf } from '../../src/control/configure/index.ts'
 import type { Change, Situation } from './change.ts'
-import { checkCluster, type Finding, note, warning } from './checks.ts'
+import { checkCluster, type Finding, warning } from './checks.ts'
 import type { Cluster } from './cluster.ts'
-import { entriesOf, previewJob } from './configuration.ts'
+import { entriesOf, previewConfiguration } from './configuration.ts'
 import { fitToDataPlane } from './data-plane.ts'
-import { defaultArgs, mergeValues, renderChart, upgradeArgs, type Values } from './helm.ts'
+import { defaultArgs, mergeValues, renderChart, upgradeArgs } from './helm.ts'
 import { type DeployedImages, imageArgs } from './images.ts'
 import { type Installed, installedRelease, isSubchart } from './installed.ts'
+import { leftAlone } from './left-alone.ts'
 import { pullSecretArgs } from './pull-secret.ts'
-import { DETECTION, DETECTION_NOTE, leftAlone, needsSwitch } from './switch.ts'
+import { availabilityOf, detectionArgs, needsSwitch } from './switch.ts'
 
-const DETECTION_VALUE = `speaker.flags.${DETECTION.flag}`
 const NEW_RELEASE = { highAvailability: true, bgpMode: 'native' }
 
-export async function helmChange({ cluster, state, running, options }: Situation): Promise<Change> {
+export async function helmChange(situation: Situation): Promise<Change> {
+  const { cluster, state, running, options } = situation
   const target = `the Helm release ${cluster.release}`
   const installed = await installedRelease(cluster)
   const registry = options.registry ?? installed?.images?.registry
   const isSwitch = installed !== undefined && installed.images === undefined
-  if (running && installed === undefined) throw leftAlone(`Helm does not find ${target}`, running, registry)
+  if (running && installed === undefined) throw await leftAlone(`Helm does not find ${target}`, situation, running)
   if (running && isSwitch && (await isSubchart(cluster)))
-    throw leftAlone(`MetalLB is a part of another chart in ${target}`, running, registry)
+    throw await leftAlone(`MetalLB is a part of another chart in ${target}`, situation, running)
   if (isSwitch && !options.wantsSwitch) throw needsSwitch(target)
 
   const given = await mergeValues(installed?.values ?? {}, options.valueArgs)
@@ -31,18 +32,18 @@ export async function helmChange({ cluster, state, running, options }: Situation
       ? { highAvailability: false, bgpMode: running.bgpMode }
       : NEW_RELEASE
   const values = { highAvailability: defaults.highAvailability, ...given }
-  const slowsDetection = isSwitch && !values.highAvailability && values.speaker?.flags?.[DETECTION.flag] === undefined
+  const availability = availabilityOf(values, isSwitch)
   const fit = await fitToDataPlane(cluster, state, values, installed?.values)
   const valueArgs = [
     ...defaultArgs(given, defaults, state.nodes.length),
-    ...(slowsDetection ? ['--set', `${DETECTION_VALUE}=${DETECTION.value}`] : []),
+    ...(availability.detection ? detectionArgs(availability.detection) : []),
     ...options.valueArgs,
     ...fit.args,
     ...(options.wantsPullSecret ? pullSecretArgs(values) : []),
   ]
   const argsWith = (images: DeployedImages) => [...valueArgs, ...imageArgs(images)]
   const objects = await renderChart(cluster, installed?.values, argsWith({ registry, tag: 'TAG' }))
-  const decision = await previewJob(cluster, objects)
+  const decision = await previewConfiguration(cluster, state, objects, values.acceptLoss)
   const configuration = entriesOf(objects).wanted
   const verb = installed ? 'upgrade' : 'install'
   return {
@@ -51,20 +52,22 @@ export async function helmChange({ cluster, state, running, options }: Situation
     installedImages: installed?.images,
     objects,
     edits: decision.edits.map(formatEdit),
+    acceptedLosses: decision.accepted,
     findings: [
       ...checkCluster({ ...state, values, configuration, dataPlane: fit.dataPlane }),
       ...fit.findings,
-      ...checkRelease(cluster, installed, values),
+      ...checkRelease(cluster, installed),
       ...warningsOf(decision).map(warning),
-      ...(slowsDetection ? [DETECTION_NOTE] : []),
+      ...availability.findings,
     ],
     undo: isSwitch ? [cluster.lineOf('helm', ['rollback', cluster.release, String(installed.revision)])] : [],
+    highAvailabilityArgs: availability.laterArgs,
     commandLine: images => cluster.lineOf('helm', upgradeArgs(cluster, argsWith(images))),
     apply: async images => notesIn(await cluster.helm(upgradeArgs(cluster, argsWith(images)))),
   }
 }
 
-function* checkRelease(cluster: Cluster, installed: Installed | undefined, values: Values): Iterable<Finding> {
+function* checkRelease(cluster: Cluster, installed: Installed | undefined): Iterable<Finding> {
   if (installed?.droppedRevision !== undefined) {
     const args = ['get', 'values', cluster.release, `--revision=${installed.droppedRevision}`, '--output=yaml']
     yield warning(
@@ -72,8 +75,6 @@ function* checkRelease(cluster: Cluster, installed: Installed | undefined, value
         `To restore them, give this output to -f: ${cluster.lineOf('helm', args)}`,
     )
   }
-  if (values.highAvailability && values.speaker?.flags?.[DETECTION.flag] === DETECTION.value)
-    yield note(`each failover takes ${DETECTION.value}: for the fast one, add --set ${DETECTION_VALUE}=400ms`)
 }
 
 /** They warn of misspelt values. Their first advice is left out, because this command waits and checks by itself. */

@@ -8,14 +8,19 @@ const CHART = 'deploy/helm/metallb'
 
 /** The values that this command reads, without the chart's defaults. */
 export interface Values {
+  readonly acceptLoss?: string
   readonly addresses?: readonly string[]
   readonly highAvailability?: boolean
+  readonly keepConnections?: { enabled?: boolean | null }
+  readonly avoidDeadNodes?: { enabled?: boolean | null }
+  readonly fastEndpointRemoval?: { enabled?: boolean | null }
   readonly loadBalancerClass?: string
   readonly imagePullSecrets?: readonly { name: string }[]
   readonly frrk8s?: { enabled?: boolean; external?: boolean }
   readonly speaker?: { ignoreExcludeLB?: boolean; frr?: { enabled?: boolean }; flags?: Record<string, unknown> }
   readonly controller?: {
     replicas?: number
+    flags?: Record<string, unknown>
     tolerations?: readonly object[]
     image?: { repository?: string; tag?: string }
   }

@@ -3,7 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { LAYOUT } from '../image/built.ts'
 import { Registry } from '../release/registry.ts'
 import { step } from '../step.ts'
+import { readBaseline } from './baseline.ts'
 import type { Change } from './change.ts'
+import { closingCheck } from './closing-check.ts'
 import { architecturesOf, type Cluster, isReady } from './cluster.ts'
 import { buildImages, contentTag, type DeployedImages, IMAGES } from './images.ts'
 import { importImages, removeImportPods } from './import.ts'
@@ -39,21 +41,22 @@ export async function deliverImages(plan: Plan, options: Options, made: string[]
   return { registry, tag }
 }
 
-export async function applyChange({ cluster, nodes }: Plan, change: Change, images: DeployedImages): Promise<void> {
-  const showStatus = async () => console.log(`\n${await cluster.status().catch(({ message }) => message)}\n`)
+/** Returns the problems that the cluster had before, and still has. */
+export async function applyChange(plan: Plan, change: Change, images: DeployedImages): Promise<readonly string[]> {
+  const { cluster, nodes, formerWebhooks } = plan
+  const baseline = await step('recording what works now', () => readBaseline(cluster, change))
   if (change.commandLine) console.log(`\n  ${change.commandLine(images)}\n`)
   try {
+    for (const name of formerWebhooks)
+      await cluster.kubectl(['delete', '--ignore-not-found', `validatingwebhookconfiguration/${name}`])
     const notes = await step(`applying ${change.target}`, () => change.apply(images))
     if (notes) console.log(`\n${notes}\n`)
     await waitForRollout(cluster, change.objects, nodes.length)
-  } catch (error) {
-    // Helm and kubectl only report a timeout. The status has the cause.
-    if (!interruption.signal.aborted) await showStatus()
-    throw error
+    return await closingCheck(cluster, baseline)
+  } finally {
+    // After a failure too: Helm and kubectl only report a timeout, and the status has the cause.
+    if (!interruption.signal.aborted) console.log(`\n${await cluster.statusText().catch(({ message }) => message)}`)
   }
-  // The status fails for as long as a node with a speaker is off.
-  if ((await cluster.downNodes()).length > 0) await showStatus()
-  else console.log(`\n${await step('waiting for metallbctl status', () => cluster.status('--wait'))}`)
 }
 
 async function prepareNamespace(cluster: Cluster): Promise<void> {

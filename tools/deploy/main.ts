@@ -1,10 +1,12 @@
-/** `npm run deploy`: checks the cluster, asks, and then runs the image build, Helm and `metallbctl status --wait`. */
+/** `npm run deploy`: checks the cluster, asks, and then runs the image build, Helm and the closing check. */
 import { createInterface } from 'node:readline/promises'
 import { step } from '../step.ts'
+import { formatFinding } from './checks.ts'
+import { GotWorse } from './closing-check.ts'
 import { isReady } from './cluster.ts'
 import { describePlan } from './describe.ts'
 import { contentTag, type DeployedImages, IMAGES } from './images.ts'
-import { referenceOf } from './import.ts'
+import { IMPORT_IMAGE, referenceOf } from './import.ts'
 import { applyChange, deliverImages } from './install.ts'
 import { resolveKubeconfig } from './kubeconfig.ts'
 import { type Options, parseOptions, USAGE } from './options.ts'
@@ -21,7 +23,7 @@ async function deploy(options: Options, made: string[]): Promise<void> {
   const { change, findings, registry } = plan
   const canServe = findings.every(({ severity }) => severity !== 'error')
   if (canServe) console.log(`\n${describePlan(plan, options)}\n`)
-  for (const { severity, message } of findings) console.log(`${severity}: ${message}`)
+  for (const finding of findings) console.log(formatFinding(finding))
   if (!canServe) throw new Error('MetalLB would not work in this cluster')
 
   if (options.isDryRun) {
@@ -35,15 +37,17 @@ async function deploy(options: Options, made: string[]): Promise<void> {
   if (change === undefined) return printImages(plan, images)
   made.push(change.target)
   try {
-    await applyChange(plan, change, images)
+    const oldProblems = await applyChange(plan, change, images)
+    printList('These problems were there before this run:', oldProblems)
     printNextSteps(plan)
   } finally {
-    if (change.undo.length > 0) printList('To undo the switch:', change.undo)
+    printList('To undo the switch:', change.undo)
   }
+  printHighAvailability(plan, options)
 }
 
 function printList(title: string, lines: readonly string[]): void {
-  console.log([title, ...lines].join('\n  '))
+  if (lines.length > 0) console.log([title, ...lines].join('\n  '))
 }
 
 function printImages({ installedTag }: Plan, images: DeployedImages): void {
@@ -66,6 +70,15 @@ function printNextSteps({ cluster, nodes, registry, change }: Plan): void {
     console.log('A node that is new or was skipped has no images. For it, run: npm run deploy -- --images-only')
 }
 
+/** The next run remembers the registry, but not how the images got there. */
+function printHighAvailability({ cluster, change }: Plan, { isPlainHttp, importImage }: Options): void {
+  if (!change?.highAvailabilityArgs.length) return
+  const args = [...change.highAvailabilityArgs]
+  if (isPlainHttp) args.push('--plain-http')
+  if (importImage !== IMPORT_IMAGE) args.push('--import-image', importImage)
+  printList('To turn on high availability, so that a dead node costs about a second:', [cluster.deployLine(args)])
+}
+
 async function confirm(question: string): Promise<void> {
   if (!process.stdin.isTTY) throw new Error('there is no terminal to ask on: add --yes')
   const terminal = createInterface(process.stdin, process.stdout)
@@ -75,7 +88,8 @@ async function confirm(question: string): Promise<void> {
   if (!/^y(es)?$/i.test(answer.trim())) throw new Error('cancelled')
 }
 
-function afterFailure(made: readonly string[]): string {
+function afterFailure(error: unknown, made: readonly string[]): string {
+  if (error instanceof GotWorse) return 'The status above names the causes, and what to do next.'
   if (made.length === 0) return 'Nothing in the cluster was changed.'
   return `These exist now, and the last one may be incomplete:
 ${made.map(what => `- ${what}`).join('\n')}
@@ -97,7 +111,7 @@ async function main(args: string[]): Promise<number> {
     await deploy(options, made)
     return 0
   } catch (error) {
-    console.error(`metallb: ${(error as Error).message}\n\n${options ? afterFailure(made) : USAGE}`)
+    console.error(`metallb: ${(error as Error).message}\n\n${options ? afterFailure(error, made) : USAGE}`)
     return options ? 1 : 2
   }
 }

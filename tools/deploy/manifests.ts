@@ -1,9 +1,10 @@
 /** Our manifests, with the images of this run and the settings that the user has given the running workloads. */
-import { readFileSync } from 'node:fs'
-import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { settingOf } from '../../src/inspect/source/index.ts'
+import { readAllInOne } from './all-in-one.ts'
 import { NAMESPACE, type Workload } from './cluster.ts'
+import type { Values } from './helm.ts'
+import { AGENT, extrasFor, flagNameOf, isSameObject } from './high-availability.ts'
 import { type DeployedImages, IMAGES } from './images.ts'
 import { referenceOf } from './import.ts'
 import { isComponent, isWorkload, podOf, type Running } from './running.ts'
@@ -13,13 +14,16 @@ type Container = PodSpec['containers'][number]
 
 interface Additions {
   readonly images: DeployedImages
-  readonly speakerArgs: readonly string[]
+  /** Those of the last run, and over them those of this one. */
+  readonly values: Values
   readonly pullSecret: string | undefined
   readonly nodeCount: number
 }
 
-/** Applying other manifests removes this label again. */
+/** Applying other manifests removes this label again, and the annotation too. */
 const OWNER = { label: 'app.kubernetes.io/managed-by', value: 'metallb-deploy' }
+/** On the speakers' DaemonSet: the values of high availability, as JSON. Flags need no record, because they are kept. */
+const VALUES_ANNOTATION = 'deploy.metallb.io/values'
 const KEPT_POD_FIELDS = [
   'nodeSelector',
   'tolerations',
@@ -34,11 +38,16 @@ const EXCLUDED_INTERFACES = 'metallb-excludel2'
 
 export const isOwn = ({ main }: Running): boolean => main.metadata.labels?.[OWNER.label] === OWNER.value
 
+export function storedValues({ main }: Running): Values {
+  return JSON.parse(main.metadata.annotations?.[VALUES_ANNOTATION] ?? '{}')
+}
+
 /** What our manifests would lose or leave behind. */
 export function obstacleIn(running: Running): string | undefined {
   if (running.namespace !== NAMESPACE) return `the namespace is ${running.namespace}`
-  if (running.workloads.some(workload => isComponent(workload, 'return-path'))) return 'they have the node agent'
-  for (const ours of readManifests(running).filter(isWorkload)) {
+  const hasAgent = running.workloads.some(workload => isComponent(workload, AGENT))
+  if (hasAgent && !storedValues(running).highAvailability) return 'they have the node agent'
+  for (const ours of readAllInOne(running.bgpMode).filter(isWorkload)) {
     const name = `${ours.kind} ${ours.metadata.name}`
     const live = counterpartOf(ours, running)
     if (live === undefined) return `there is no ${name}`
@@ -51,26 +60,46 @@ export function obstacleIn(running: Running): string | undefined {
 }
 
 export function manifestsFor(running: Running, additions: Additions): KubeObject[] {
-  const objects = readManifests(running)
+  const { values, nodeCount } = additions
+  const [formerExtras, extras] = [extrasFor(storedValues(running)), extrasFor(values)]
+  const objects = [...readAllInOne(running.bgpMode), ...extras.objects]
   const workloads = objects.filter(isWorkload)
   for (const ours of workloads) {
-    keepSettings(ours, counterpartOf(ours, running)!)
+    const { name } = ours.metadata
+    const live = counterpartOf(ours, running)
+    // A new agent runs where the speakers do.
+    keepPlacement(ours, live ?? running.main)
+    if (live) keepSettings(ours, live)
+    if (!isOurProgram(name)) continue
     addTo(ours, additions)
+    const container = ours.spec.template.spec.containers.find(one => one.name === name)!
+    container.args = withExtraFlags(container.args!, formerExtras.args[name], extras.args[name])
+    if (name === 'speaker' || name === 'controller') container.args = withFlags(container.args, values[name]?.flags)
   }
   const controller = workloads.find(workload => isComponent(workload, 'controller'))!
   if (isOwn(running)) controller.spec.replicas = counterpartOf(controller, running)!.spec.replicas
-  else if (additions.nodeCount === 1) controller.spec.replicas = 1
+  else if (nodeCount === 1) controller.spec.replicas = 1
+  storeValues(workloads.find(workload => isComponent(workload, 'speaker'))!, values)
   const hasInterfaceList = partsOf(running.main).includes(`volume ${EXCLUDED_INTERFACES}`)
   return objects.filter(({ metadata }) => metadata.name !== EXCLUDED_INTERFACES || !hasInterfaceList)
 }
 
-function readManifests({ bgpMode }: Running): KubeObject[] {
-  const text = readFileSync(`deploy/all-in-one/metallb-${bgpMode}.yaml`, 'utf8')
-  return parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
+/** What the last run has added for high availability, and these values turn off. */
+export function outdatedObjects(running: Running, values: Values): KubeObject[] {
+  const { objects: wanted } = extrasFor(values)
+  return extrasFor(storedValues(running)).objects.filter(object => !wanted.some(one => isSameObject(object, one)))
 }
 
-function counterpartOf({ kind, metadata }: Workload, { workloads }: Running): Workload | undefined {
-  return workloads.find(live => live.kind === kind && live.metadata.name === metadata.name)
+function storeValues({ metadata }: Workload, { highAvailability, keepConnections, avoidDeadNodes }: Values): void {
+  const text = JSON.stringify({ highAvailability, keepConnections, avoidDeadNodes })
+  metadata.annotations = { ...metadata.annotations, [VALUES_ANNOTATION]: text }
+}
+
+/** The others are those of frr-k8s. */
+const isOurProgram = (name: string) => IMAGES.includes(name) || name === AGENT
+
+function counterpartOf(ours: Workload, { workloads }: Running): Workload | undefined {
+  return workloads.find(live => isSameObject(live, ours))
 }
 
 const containersOf = ({ containers, initContainers = [] }: PodSpec) => [...containers, ...initContainers]
@@ -80,16 +109,19 @@ function partsOf({ spec }: Workload): string[] {
   return [...containers.map(({ name }) => `container ${name}`), ...volumes.map(({ name }) => `volume ${name}`)]
 }
 
-function keepSettings({ metadata, spec }: Workload, { spec: live }: Workload): void {
+function keepPlacement({ spec }: Workload, { spec: live }: Workload): void {
   const fields = Object.entries(live.template.spec).filter(([field]) => KEPT_POD_FIELDS.includes(field))
   Object.assign(spec.template.spec, Object.fromEntries(fields))
+}
+
+function keepSettings({ metadata, spec }: Workload, { spec: live }: Workload): void {
   spec.template.metadata.labels = { ...live.template.metadata.labels, ...spec.template.metadata.labels }
   spec.updateStrategy = live.updateStrategy
   for (const container of spec.template.spec.containers) {
     const former = live.template.spec.containers.find(({ name }) => name === container.name)
     if (former === undefined) continue
     container.resources = former.resources
-    if (IMAGES.includes(metadata.name) && container.name === metadata.name) keepFlags(container, former)
+    if (isOurProgram(metadata.name) && container.name === metadata.name) keepFlags(container, former)
   }
 }
 
@@ -100,15 +132,28 @@ function keepFlags(container: Container, { args = [], env = [] }: Container): vo
   container.env = uniqueByName([...container.env!, ...env])
 }
 
-function addTo({ metadata, spec }: Workload, { images, speakerArgs, pullSecret }: Additions): void {
-  if (!IMAGES.includes(metadata.name)) return
+/** Follows a change of the options for high availability. A flag that the Pod has already keeps its value. */
+function withExtraFlags(args: readonly string[], former: readonly string[] = [], wanted: readonly string[] = []) {
+  const isIn = (list: readonly string[], arg: string) => list.some(one => flagNameOf(one) === flagNameOf(arg))
+  const kept = args.filter(arg => isIn(wanted, arg) || !isIn(former, arg))
+  return [...kept, ...wanted.filter(arg => !isIn(args, arg))]
+}
+
+/** `flags` are the values `speaker.flags` or `controller.flags`, in which null removes a flag. */
+function withFlags(args: readonly string[], flags: Readonly<Record<string, unknown>> = {}): string[] {
+  const kept = args.filter(arg => !Object.hasOwn(flags, flagNameOf(arg).replace(/^--?/, '')))
+  const given = Object.entries(flags).flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))
+  return [...kept, ...given]
+}
+
+function addTo({ metadata, spec }: Workload, { images, pullSecret }: Additions): void {
   metadata.labels = { ...metadata.labels, [OWNER.label]: OWNER.value }
   const pod = spec.template.spec
   if (pullSecret) pod.imagePullSecrets = uniqueByName([...(pod.imagePullSecrets ?? []), { name: pullSecret }])
-  for (const container of containersOf(pod).filter(({ image }) => image.startsWith('metallb-ts/'))) {
-    const imagePullPolicy = images.registry === undefined ? 'Never' : 'IfNotPresent'
-    Object.assign(container, { image: referenceOf(metadata.name, images), imagePullPolicy })
-    if (container.name === 'speaker') container.args!.push(...speakerArgs)
+  const imagePullPolicy = images.registry === undefined ? 'Never' : 'IfNotPresent'
+  for (const container of containersOf(pod)) {
+    const [, name] = /^metallb-ts\/(\w+)/.exec(container.image) ?? []
+    if (name) Object.assign(container, { image: referenceOf(name, images), imagePullPolicy })
   }
 }
 

@@ -3,17 +3,19 @@ import { areImagesCurrent } from '../image/built.ts'
 import { findEngine } from '../image/container.ts'
 import { hostOf, Registry } from '../release/registry.ts'
 import type { Change, Situation } from './change.ts'
-import { checkNodes, type Finding, warning } from './checks.ts'
+import { checkCpuLimits, checkNodes, type Finding, warning } from './checks.ts'
 import { architecturesOf, Cluster, type Node } from './cluster.ts'
 import { helmChange } from './helm-change.ts'
 import type { Kubeconfig } from './kubeconfig.ts'
+import { leftAlone } from './left-alone.ts'
+import { managerOf } from './managers.ts'
 import { manifestChange } from './manifest-change.ts'
 import type { Options } from './options.ts'
 import { requireProgram } from './programs.ts'
 import { pullSecretFor } from './pull-secret.ts'
 import { checkRollout } from './rollout.ts'
-import { findRunning, isWorkload, managerOf } from './running.ts'
-import { leftAlone, validateLive } from './switch.ts'
+import { findRunning, isWorkload } from './running.ts'
+import { validateLive } from './switch.ts'
 
 export interface Plan {
   readonly cluster: Cluster
@@ -25,6 +27,8 @@ export interface Plan {
   readonly needsBuild: boolean
   readonly needsNamespace: boolean
   readonly pullSecret: object | undefined
+  /** The webhook configurations of a former release, which are deleted. */
+  readonly formerWebhooks: readonly string[]
   /** Undefined with --images-only. */
   readonly change: Change | undefined
 }
@@ -42,6 +46,7 @@ export async function makePlan(kubeconfig: Kubeconfig, options: Options): Promis
   const findings = [
     ...checkNodes(nodes, registry),
     ...checkRollout(change?.objects ?? [], nodes),
+    ...checkCpuLimits(change?.objects ?? []),
     ...(change?.findings ?? []),
     ...(await checkRegistry(registry, change, options)),
   ]
@@ -54,15 +59,25 @@ export async function makePlan(kubeconfig: Kubeconfig, options: Options): Promis
   if (architectures.length === 0) throw new Error('the cluster has no Linux node with amd64 or arm64')
   const needsBuild = !(await areImagesCurrent(architectures))
   if (needsBuild) await findEngine(architectures) // rejects if this machine cannot build
-  const installedTag = installed?.tag
-  return { cluster, nodes, findings, registry, installedTag, needsBuild, needsNamespace, pullSecret, change }
+  return {
+    cluster,
+    nodes,
+    findings,
+    registry,
+    installedTag: installed?.tag,
+    needsBuild,
+    needsNamespace,
+    pullSecret,
+    formerWebhooks: change ? await cluster.formerWebhooks() : [],
+    change,
+  }
 }
 
 async function chooseChange(situation: Situation): Promise<Change> {
   const { cluster, running, options } = situation
   if (running) {
     const manager = await managerOf(running, cluster)
-    if (manager) throw leftAlone(`${manager} manages MetalLB`, running, options.registry ?? running.images?.registry)
+    if (manager) throw await leftAlone(`${manager.name} manages MetalLB`, situation, running, manager.kind)
     if (running.release === undefined) return manifestChange(situation, running)
   } else if (options.wantsSwitch) throw new Error('--switch finds no MetalLB in this cluster')
   await requireProgram('helm')

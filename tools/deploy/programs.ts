@@ -11,6 +11,8 @@ export interface ExecOptions {
   readonly isCleanup?: boolean
   /** It gets this process's input and error output, so that it can prompt. */
   readonly usesTerminal?: boolean
+  /** The exit codes that are no failure. Default: only 0. */
+  readonly exitCodes?: readonly number[]
   /** Stops it, as an interruption does. */
   readonly signal?: AbortSignal
 }
@@ -39,7 +41,8 @@ export async function outputsOf([program = '', ...args]: readonly string[], opti
   ])
   signal?.removeEventListener('abort', stop)
   signal?.throwIfAborted()
-  if (code !== 0) throw new Error(`${stdout}${stderr}`.trim() || `${program} has failed`)
+  if (!(options.exitCodes ?? [0]).includes(code))
+    throw new Error(`${stdout}${stderr}`.trim() || `${program} has failed`)
   return { stdout, stderr }
 }
 

@@ -1,8 +1,8 @@
-/** Finds the MetalLB that runs in the cluster, ours or upstream's, and who has installed it. */
+/** Finds the MetalLB that runs in the cluster, ours or upstream's. */
 import { COMPONENT_LABELS, type Component, type PodResource } from '../../src/api/index.ts'
-import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
+import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { containerOf, settingOf } from '../../src/inspect/source/index.ts'
-import type { Cluster, Workload } from './cluster.ts'
+import type { Workload } from './cluster.ts'
 import { type DeployedImages, deployedImages } from './images.ts'
 
 export interface Running {
@@ -49,29 +49,4 @@ export function findRunning(all: readonly Workload[]): Running | undefined {
     bgpMode: settingOf(podOf(main), undefined, 'METALLB_BGP_TYPE') || 'native',
     images: deployedImages({ controller: { image: { repository, tag } } }),
   }
-}
-
-/** By the labels, annotations and field managers that they leave on an object. */
-const MANAGERS = {
-  'Argo CD': /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-.*controller$/,
-  Flux: /^(helm|kustomize)\.toolkit\.fluxcd\.io\/name$/,
-  'Fleet or the manifests folder of k3s': /^objectset\.rio\.cattle\.io\/hash$/,
-}
-
-const helmCharts: ResourceType<KubeObject> = {
-  group: 'helm.cattle.io',
-  version: 'v1',
-  kind: 'HelmChart',
-  plural: 'helmcharts',
-  namespaced: true,
-}
-
-/** The program that would undo a change of this command. */
-export async function managerOf({ main, release }: Running, cluster: Pick<Cluster, 'list'>) {
-  const { labels, annotations, managedFields = [], ownerReferences = [] } = main.metadata
-  if (ownerReferences.length > 0) return 'an operator'
-  const marks = [...Object.keys({ ...labels, ...annotations }), ...managedFields.map(({ manager = '' }) => manager)]
-  for (const [name, pattern] of Object.entries(MANAGERS)) if (marks.some(mark => pattern.test(mark))) return name
-  const chart = (await cluster.list(helmCharts)).find(({ metadata }) => metadata.name === release)
-  return chart && `the HelmChart ${release}`
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
-import { checkCluster, checkNodes, type Facts } from '../../../tools/deploy/checks.ts'
+import { checkCluster, checkCpuLimits, checkNodes, type Facts } from '../../../tools/deploy/checks.ts'
 import type { Node } from '../../../tools/deploy/cluster.ts'
 import { defaultArgs, type Values } from '../../../tools/deploy/helm.ts'
 import { IMAGES } from '../../../tools/deploy/images.ts'
@@ -47,6 +47,7 @@ const HEALTHY: Facts = {
   kubeProxy: { mode: '' },
   workloads: [],
   pools: [],
+  addressPools: [],
 }
 
 const served = (annotations = {}) => [
@@ -68,6 +69,10 @@ const CASES: Record<string, [Partial<Facts> & { registry?: string }, RegExp]> = 
   'a class beside it': [{ pods: SERVICE_LB, values: { loadBalancerClass: 'lb' } }, NOTHING],
   'an address of another load balancer': [{ services: served() }, /^warning: Service .*web has an address/],
   'an address of MetalLB': [{ services: served({ 'metallb.io/ip-allocated-from-pool': 'lan' }) }, NOTHING],
+  'an address of a release that records no pool': [
+    { services: served(), addressPools: withRange('192.168.1.8/30').configuration },
+    NOTHING,
+  ],
   'the exclude label on all nodes': [{ nodes: EXCLUDED }, /^error: all nodes have the label/],
   'the exclude label on some': [{ nodes: EXCLUDED.with(0, HEALTHY.nodes[0]!) }, NOTHING],
   'an ignored exclude label': [{ nodes: EXCLUDED, values: { speaker: { ignoreExcludeLB: true } } }, NOTHING],
@@ -97,6 +102,16 @@ for (const [name, [facts, expected]] of Object.entries(CASES))
     const findings = [...checkNodes(all.nodes, all.registry), ...checkCluster(all)]
     assert.match(findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n'), expected)
   })
+
+test("a speaker's CPU limit below 100m gets a note", () => {
+  const notesFor = (cpu?: string | number) => {
+    const spec = { template: { spec: { containers: [{ name: 'speaker', resources: { limits: { cpu } } }] } } }
+    const metadata = { name: 'speaker', labels: { app: 'metallb', component: 'speaker' } }
+    const speakers = { kind: 'DaemonSet', metadata, spec }
+    return [...checkCpuLimits([speakers])].length
+  }
+  assert.deepEqual(['25m', 0.05, '100m', '1', undefined].map(notesFor), [1, 1, 0, 0, 0])
+})
 
 test('a rollout that would wait for a dead node is refused', () => {
   const spec = { template: { spec: { tolerations: [{ operator: 'Exists' }] } } }

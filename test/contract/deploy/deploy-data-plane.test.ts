@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject, ResourceType } from '../../../src/core/kubernetes/object.ts'
 import type { ListOptions } from '../../../src/ports/index.ts'
-import { type Evidence, fitToDataPlane, type ProtectionValues } from '../../../tools/deploy/data-plane.ts'
+import { type Evidence, fitToDataPlane } from '../../../tools/deploy/data-plane.ts'
+import type { Values } from '../../../tools/deploy/helm.ts'
 
 interface Scene extends Partial<Evidence> {
   readonly objects?: readonly (KubeObject & { data?: object; spec?: object })[]
@@ -41,8 +42,8 @@ function k3sWith(...args: string[]): Scene {
 
 async function fit(
   { objects = [], ...evidence }: Scene,
-  values: ProtectionValues = {},
-  installed: ProtectionValues = { highAvailability: true },
+  values: Values = {},
+  installed: Values = { highAvailability: true },
 ) {
   const list = async <T extends KubeObject>(type: ResourceType<T>, { namespace }: ListOptions = {}) =>
     objects.filter(({ kind, metadata }) => kind === type.kind && metadata.namespace === namespace) as T[]

@@ -1,18 +1,20 @@
-/** How `npm run deploy` reads upstream's installations. test/cluster/install/deploy-switch.test.ts switches them. */
+/** How `npm run deploy` reads upstream's installations. The tests on real Kubernetes switch them. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parse } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
+import { adviceFor } from '../../../tools/deploy/advice.ts'
 import type { Cluster } from '../../../tools/deploy/cluster.ts'
 import { defaultArgs } from '../../../tools/deploy/helm.ts'
 import { isSubchart } from '../../../tools/deploy/installed.ts'
-import { isOwn, manifestsFor, obstacleIn } from '../../../tools/deploy/manifests.ts'
-import { findRunning, isWorkload, managerOf, type Running } from '../../../tools/deploy/running.ts'
-import { leftAlone } from '../../../tools/deploy/switch.ts'
+import { managerOf } from '../../../tools/deploy/managers.ts'
+import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from '../../../tools/deploy/manifests.ts'
+import { findRunning, isWorkload, type Running } from '../../../tools/deploy/running.ts'
+import { availabilityOf } from '../../../tools/deploy/switch.ts'
 import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 
 const ADDITIONS = {
   images: { registry: 'example.com:5000', tag: '1-deploy.abc' },
-  speakerArgs: [],
+  values: {},
   pullSecret: 'login',
   nodeCount: 3,
 }
@@ -72,22 +74,100 @@ describe("upstream's installations", needsUpstream(), () => {
   test('manifests with other names or containers are left alone', () => {
     const rendered = upstream('chart-rendered.yaml')
     assert.equal(obstacleIn(rendered), 'there is no Deployment controller')
-    assert.match(leftAlone('', rendered, 'example.com').message, /^speaker: .*repository: example.com\/speaker/m)
     const running = upstream('metallb-native.yaml')
     running.main.spec.template.spec.containers.push({ name: 'proxy', image: 'proxy' })
     assert.equal(obstacleIn(running), 'DaemonSet speaker has the container proxy')
   })
 
+  test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {
+    const runWith = (running: Running, values: object) =>
+      findRunning(manifestsFor(running, { ...ADDITIONS, values }).filter(isWorkload))!
+    const argsOf = ({ workloads }: Running) =>
+      JSON.stringify(workloads)
+        .match(/"--[^"]*/g)!
+        .join(' ')
+    const former = upstream('metallb-frr.yaml', '0.14.9')
+    former.main.spec.template.spec.nodeSelector = { edge: 'true' }
+    const switched = runWith(former, { speaker: { flags: { 'failure-detection-time': '4s' } } })
+    const flags = { 'failure-detection-time': '400ms' }
+    const available = runWith(switched, { highAvailability: true, speaker: { flags } })
+    assert.match(argsOf(available), /fast-endpoint-removal=true.*keep-connections-port.*detection-time=400ms/)
+    assert.doesNotMatch(argsOf(available), /detection-time=4s/)
+    assert.partialDeepStrictEqual(available.workloads.at(-1)!.spec.template.spec, {
+      nodeSelector: { edge: 'true' },
+      containers: [{ name: 'return-path', image: 'example.com:5000/speaker:1-deploy.abc' }],
+    })
+    assert.equal(obstacleIn(available), undefined)
+    assert.equal(argsOf(runWith(available, storedValues(available))), argsOf(available))
+
+    const withoutKeeping = runWith(available, { highAvailability: true, keepConnections: { enabled: false } })
+    assert.match(argsOf(withoutKeeping), /avoid-dead-nodes-port/)
+    assert.doesNotMatch(argsOf(withoutKeeping), /keep-connections/)
+    const off = { highAvailability: false }
+    assert.equal(argsOf(runWith(available, off)), argsOf(switched).replace('=4s', '=400ms'))
+    assert.ok(outdatedObjects(available, off).some(({ kind }) => kind === 'DaemonSet'))
+  })
+
   test('other managers are recognized', async () => {
     const running = upstream('metallb-native.yaml')
-    const cluster = { list: async () => [{ metadata: { name: 'of-k3s' } }] } as Pick<Cluster, 'list'>
-    const managerWith = (fields: object, release = 'lb') =>
-      managerOf({ ...running, release, main: { ...running.main, metadata: { name: 'speaker', ...fields } } }, cluster)
+    const charts: Record<string, object[]> = {
+      HelmChart: [{ metadata: { name: 'of-k3s' } }],
+      Chart: [
+        { metadata: { name: 'k0s-addon-chart-a' }, spec: { releaseName: 'of-k0s', namespace: 'metallb-system' } },
+      ],
+    }
+    const cluster = { list: async ({ kind }) => charts[kind] } as Pick<Cluster, 'list'>
+    const managerWith = async (fields: object, release = 'lb') => {
+      const main = { ...running.main, metadata: { name: 'speaker', ...fields } }
+      return (await managerOf({ ...running, release, main }, cluster))?.name
+    }
+    const inventory = (name: string) => ({ annotations: { 'config.k8s.io/owning-inventory': name } })
     assert.equal(await managerWith({ managedFields: [{ manager: 'helm' }] }), undefined)
     assert.equal(await managerWith({ managedFields: [{ manager: 'argocd-controller' }] }), 'Argo CD')
     assert.equal(await managerWith({ annotations: { 'argocd.argoproj.io/tracking-id': 'lb' } }), 'Argo CD')
     assert.equal(await managerWith({ labels: { 'helm.toolkit.fluxcd.io/name': 'lb' } }), 'Flux')
     assert.equal(await managerWith({ ownerReferences: [{ kind: 'MetalLB' }] }), 'an operator')
+    assert.equal(await managerWith(inventory('talos-bootstrap-manifests-inventory')), 'Talos')
+    assert.equal(await managerWith({ managedFields: [{ manager: 'talos' }] }), 'Talos')
+    assert.equal(await managerWith(inventory('of-kpt')), 'the owner of the inventory of-kpt')
     assert.equal(await managerWith({}, 'of-k3s'), 'the HelmChart of-k3s')
+    assert.equal(await managerWith({}, 'of-k0s'), 'k0s (Chart k0s-addon-chart-a)')
   })
+
+  const documentsFor = (running: Running, kind?: 'talos' | 'k0s') =>
+    parseAllDocuments(adviceFor(running, 'example.com', kind).yaml.join('\n')).map(document => document.toJS())
+  const IMAGE_VALUES = { speaker: { image: { repository: 'example.com/speaker', tag: 'TAG' } } }
+
+  test('the advice names a newer release only for Pods that cannot run our images', () => {
+    for (const file of ['metallb-native.yaml', 'metallb-frr.yaml', 'chart-rendered.yaml'] as const) {
+      assert.match(JSON.stringify(documentsFor(upstream(file, '0.13.12'))), /0\.15\.3/, file)
+      assert.doesNotMatch(JSON.stringify(documentsFor(upstream(file, '0.14.9'))), /0\.15\.3/, file)
+    }
+    const withShell = upstream('metallb-frr.yaml', '0.14.9')
+    Object.assign(withShell.main.spec.template.spec.initContainers![1]!, { command: ['/bin/sh', '-c', 'cp'] })
+    assert.match(documentsFor(withShell)[0].resources[0], /v0.15.3\/config\/manifests\/metallb-frr.yaml$/)
+  })
+
+  test('Talos and k0s get lines for their own configuration, and a warning', () => {
+    const [chart, manifests] = [upstream('chart-rendered.yaml', '0.14.9'), upstream('metallb-native.yaml', '0.14.9')]
+    assert.partialDeepStrictEqual(documentsFor(chart), [IMAGE_VALUES])
+    const [entry] = documentsFor({ ...chart, release: 'lb' }, 'k0s')[0].spec.extensions.helm.charts
+    assert.equal(entry.name, 'lb')
+    assert.partialDeepStrictEqual(parse(entry.values), IMAGE_VALUES)
+    assert.partialDeepStrictEqual(documentsFor(manifests, 'talos'), [
+      { resources: ['present.yaml'], images: [{ newName: 'example.com/speaker' }] },
+      { cluster: { inlineManifests: [{ name: 'metallb' }] } },
+    ])
+    for (const kind of ['talos', 'k0s'] as const)
+      assert.match(adviceFor(chart, 'example.com', kind).remarks.join(), /Do not remove .* all pools/)
+  })
+})
+
+test('a switch without high availability says so, and names the values that turn it on', () => {
+  const { detection, findings, laterArgs } = availabilityOf({}, true)
+  assert.equal(detection, '4s')
+  assert.match(findings.map(({ message }) => message).join(), /not turn on high availability.*takes 4s/)
+  assert.equal(laterArgs.join(' '), '--set highAvailability=true --set speaker.flags.failure-detection-time=400ms')
+  assert.deepEqual(availabilityOf({ highAvailability: true }, true), { findings: [], laterArgs: [] })
+  assert.deepEqual(availabilityOf({}, false), { findings: [], laterArgs: [] })
 })

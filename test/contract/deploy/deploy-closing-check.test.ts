@@ -1,0 +1,97 @@
+/** What the closing check of `npm run deploy` takes for the fault of the run. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { pod, service, speakerPod, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
+import { closingCheck, judge } from '../../../tools/deploy/closing-check.ts'
+import type { Cluster, Status } from '../../../tools/deploy/cluster.ts'
+import { downSessionsOfUpstream } from '../../../tools/deploy/upstream-sessions.ts'
+
+const BASELINE = {
+  served: new Map([['default/web', ['192.0.2.1']]]),
+  failures: new Set(['session spare n1', 'session spare n2', 'speakerNotReady n2']),
+}
+
+const problem = (part: string, code: string, about: object, status = 'fail') => ({
+  status,
+  part,
+  code,
+  summary: code,
+  services: [],
+  nodes: [],
+  routers: [],
+  ...about,
+})
+const statusWith = (...problems: readonly object[]) => ({ problems, routers: [], unread: [] }) as Status
+const session = (router: string, ...nodes: string[]) => problem('bgp', 'sessionDown', { routers: [router], nodes })
+
+const CASES: Record<string, [problem: object, worse: string[], old: string[]]> = {
+  'a session that was down': [session('spare', 'n1', 'n2'), [], ['sessionDown (n1, n2)']],
+  'a session that was up': [session('main', 'n1'), ['sessionDown (n1)'], []],
+  'one more session with a router': [session('spare', 'n1', 'n3'), ['sessionDown (n1, n3)'], []],
+  'Services, each by its own past': [
+    problem('services', 'notAnnounced', { services: ['default/web', 'default/idle'] }),
+    ['notAnnounced (default/web)'],
+    ['notAnnounced (default/idle)'],
+  ],
+  'a speaker that was ready': [problem('speakers', 'speakerNotReady', { nodes: ['n1'] }), ['speakerNotReady (n1)'], []],
+  'a node that is off': [problem('speakers', 'speakerNotReady', { nodes: ['off'] }), [], ['speakerNotReady (off)']],
+  'a new problem of the controller': [problem('controller', 'webhook', {}), ['webhook'], []],
+  'a warning': [problem('pools', 'poolFull', {}, 'warn'), [], []],
+}
+for (const [what, [found, worse, old]] of Object.entries(CASES))
+  test(`the closing check judges ${what}`, () => {
+    assert.deepEqual(judge(BASELINE, statusWith(found), ['off']), { worse, old })
+  })
+
+const clusterWith = (address: string, statuses: Status[]) =>
+  ({
+    status: async () => statuses.shift() ?? statusWith(),
+    downNodes: async (): Promise<string[]> => [],
+    list: async _type => [withMetadata(service('web', address), { namespace: 'default' })],
+  }) as Cluster
+
+test('it shows what it waits for, and ends when that works again', async t => {
+  const log = t.mock.method(console, 'log', () => {})
+  assert.deepEqual(await closingCheck(clusterWith('192.0.2.1', [statusWith(session('main', 'n1'))]), BASELINE), [])
+  assert.match(log.mock.calls.at(-1)!.arguments[0], /waiting: sessionDown \(n1\)/)
+})
+
+test('a changed address fails it at once', async t => {
+  t.mock.method(console, 'log', () => {})
+  await assert.rejects(
+    closingCheck(clusterWith('192.0.2.9', []), BASELINE),
+    /default\/web has lost its address 192.0.2.1/,
+  )
+})
+
+const ROUTERS = [
+  { id: 'main', address: '192.0.2.1' },
+  { id: 'spare', address: '2001:DB8::2' },
+]
+function sessionsOf(speaker: object, output: string) {
+  const cluster = {
+    namespace: 'metallb-system',
+    list: async _type => [speaker],
+    kubectl: async _args => output,
+  } as Cluster
+  return downSessionsOfUpstream(cluster, ROUTERS)
+}
+
+test("in native mode, upstream's log tells which sessions are down", async () => {
+  const speaker = pod('speaker', 's', undefined, { nodeName: 'n1', containers: [{ name: 'speaker' }] })
+  const log = [
+    { peer: '192.0.2.1:179', msg: 'failed to connect to peer' },
+    { peer: '[2001:db8::2]:179', msg: 'failed to connect to peer' },
+    { peer: '192.0.2.1:179', event: 'sessionUp' },
+  ]
+  const output = log.map(line => JSON.stringify(line)).join('\n')
+  assert.deepEqual(await sessionsOf(speaker, output), [{ router: 'spare', node: 'n1' }])
+})
+
+test('in FRR mode FRR tells it, and no session counts as down without an answer', async () => {
+  const containers = [{ name: 'speaker', env: [{ name: 'METALLB_BGP_TYPE', value: 'frr' }] }]
+  const speaker = { ...speakerPod('n1'), spec: { nodeName: 'n1', containers } }
+  const neighbors = { vrfId: 0, '192.0.2.1': { bgpState: 'Established' }, '2001:db8::2': { bgpState: 'Active' } }
+  assert.deepEqual(await sessionsOf(speaker, JSON.stringify({ default: neighbors })), [{ router: 'spare', node: 'n1' }])
+  assert.deepEqual(await sessionsOf(speaker, 'bgpd is not running'), [])
+})

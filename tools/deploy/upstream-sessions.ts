@@ -1,0 +1,57 @@
+/** Which BGP sessions are down before a switch. `metallbctl` cannot query upstream's speakers, so FRR or the log tells. */
+import { type PodResource, pods } from '../../src/api/index.ts'
+import { parseAddress, sameAddress } from '../../src/core/ip/index.ts'
+import { bgpModeOf, frrK8sPods, podsOf } from '../../src/inspect/source/index.ts'
+import type { RouterRow } from '../../src/inspect/status/index.ts'
+import type { Cluster } from './cluster.ts'
+
+type Target = Pick<Cluster, 'kubectl' | 'list' | 'namespace'>
+
+/** Upstream's native mode logs each failed attempt, and pauses for at most two minutes between two. */
+const LOG_WINDOW = '3m'
+
+/** A session whose state cannot be read is left out, so it must be up after the switch. */
+export async function downSessionsOfUpstream(cluster: Target, routers: readonly Pick<RouterRow, 'id' | 'address'>[]) {
+  const sessions: { router: string; node: string }[] = []
+  if (routers.length === 0) return sessions
+  const all = await cluster.list(pods)
+  const own = all.filter(({ metadata }) => metadata.namespace === cluster.namespace)
+  const mode = bgpModeOf(own)
+  for (const pod of mode === 'frr-k8s' ? frrK8sPods(all) : podsOf('speaker', own)) {
+    const reading = mode === 'native' ? downInLog(cluster, pod) : downInFrr(cluster, pod)
+    const down = await reading.catch((): string[] => [])
+    for (const { id, address } of routers)
+      if (down.some(peer => isSamePeer(peer, address))) sessions.push({ router: id, node: pod.spec?.nodeName ?? '' })
+  }
+  return sessions
+}
+
+async function downInFrr(cluster: Target, { metadata }: PodResource): Promise<string[]> {
+  const vtysh = ['vtysh', '-d', 'bgpd', '-c', 'show bgp vrf all neighbors json']
+  const args = ['exec', metadata.name, `--namespace=${metadata.namespace}`, '--container=frr', '--', ...vtysh]
+  const output = await cluster.kubectl(args, { signal: AbortSignal.timeout(15_000) })
+  const byVrf: Record<string, Record<string, { bgpState?: string }>> = JSON.parse(output)
+  return Object.values(byVrf)
+    .flatMap(neighbors => Object.entries(neighbors))
+    .flatMap(([peer, { bgpState }]) => (bgpState !== undefined && bgpState !== 'Established' ? peer : []))
+}
+
+async function downInLog(cluster: Target, { metadata }: PodResource): Promise<string[]> {
+  const args = ['logs', metadata.name, '--container=speaker', `--since=${LOG_WINDOW}`, '--request-timeout=15s']
+  const down = new Set<string>()
+  for (const line of (await cluster.kubectl(args)).split('\n')) {
+    // Newer releases name the peer without its port.
+    const [, peer] = /"peer":"([^"]+)"/.exec(line) ?? []
+    if (peer === undefined) continue
+    const address = parseAddress(peer) ? peer : peer.replace(/^\[?(.*?)\]?:\d+$/, '$1')
+    if (line.includes('failed to connect to peer')) down.add(address)
+    if (line.includes('"sessionUp"')) down.delete(address)
+  }
+  return [...down]
+}
+
+/** An unnumbered peer has the name of an interface. */
+function isSamePeer(one: string, other: string): boolean {
+  const [first, second] = [parseAddress(one), parseAddress(other)]
+  return first && second ? sameAddress(first, second) : one === other
+}
