@@ -16,6 +16,7 @@ pid_file="$volume/reloader.pid"
 conf="$volume/frr.conf"
 update="$volume/frr.update"
 bgpd_pid=/var/run/frr/bgpd.pid
+log_file=/etc/frr/frr.log
 rm -rf "$volume"/.work.*
 work="$(mktemp -d "$volume/.work.XXXXXX")" # nothing else may be writable
 applied='' # SHA-256 of the frr.conf that FRR has
@@ -115,8 +116,15 @@ spell_as_shown() {
   ! vtysh -c 'show running-config' | grep -q ' ebgp-multihop 255$' || sed -i 's/ ebgp-multihop$/& 255/' "$work/frr.conf"
 }
 
+# In the Pods of upstream's 0.14 and 0.15, FRR starts with a log file. Its container prints that file, and ends if there is none.
+keep_log_file() {
+  grep -q "^log file $log_file" /etc/frr/frr.conf || return
+  sed -i "s|^log stdout |log file $log_file |" "$work/frr.conf"
+}
+
 apply() {
   spell_as_shown
+  keep_log_file
   python3 /usr/lib/frr/frr-reload.py --reload --overwrite --stdout "$work/frr.conf" >"$work/said" 2>&1
 }
 

@@ -29,12 +29,14 @@ const PLAIN_PORT_NAMES = ['monitoring', 'frrmetrics']
 export async function findOwnPod(query: OwnPodQuery): Promise<FoundPod> {
   const { contact, namespace, name, port } = query
   const running = await podOfToken(query.access)
-  const isUnnamed = name === '' && running !== undefined
-  const pod = isUnnamed
-    ? await readIfPermitted(query, running.name)
-    : await contact.retry(kube => kube.get(pods, { namespace, name }))
+  if (name !== '' || running === undefined)
+    return describe(await contact.retry(kube => kube.get(pods, { namespace, name })), running, port)
+  const pod = await readIfPermitted(query, running.name)
   // Since 0.16, every Pod tells the daemon its name, and every Role lets the daemon read that Pod.
-  if (pod === undefined) return { ...running!, hasPlainMetrics: true }
+  return pod === undefined ? { ...running, hasPlainMetrics: true } : describe(pod, running, port)
+}
+
+function describe(pod: PodResource, running: OwnPod | undefined, port: number): FoundPod {
   const uid = pod.metadata.uid ?? ''
   return {
     name: pod.metadata.name,
@@ -60,7 +62,7 @@ async function readIfPermitted({ contact, namespace }: OwnPodQuery, name: string
 
 /**
  * The name of the port decides, because the charts let users change its number and turn the probes off. A Pod of a
- * later release may have been given the old name for the sake of a PodMonitor. Its probes give it away.
+ * later release may have been given the old name for the sake of a PodMonitor. Then its probes show that.
  */
 function declaresPlainMetrics({ spec }: PodResource, port: number): boolean {
   const containers = spec?.containers ?? []

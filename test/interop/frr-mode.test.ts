@@ -63,6 +63,16 @@ besideRouter('FRR mode', NETNS, () => {
   })
 
   for (const [release, root] of RELEASES) {
+    test(`${release}: an FRR that starts with a log file, as in upstream's 0.15, keeps it after a reload`, async t => {
+      const { pod, router, speaker } = await scene(t, root)
+      await pod.vtysh('configure\nlog file /etc/frr/frr.log informational\nend\nwrite memory')
+      await speaker.announce('web', WEB)
+      speaker.protocol.complete()
+      await has(router, 'ipv4', [WEB])
+      await waitFor(() => pod.log.includes('FRR reloaded successfully'), 'the reload to end')
+      assert.match(await pod.vtysh('show running-config'), /^log file \/etc\/frr\/frr.log/m)
+    })
+
     test(`${release}: a Service is announced and withdrawn; its route takes no reload`, async t => {
       const { pod, router, speaker } = await scene(t, root)
       await speaker.announce('web', WEB)

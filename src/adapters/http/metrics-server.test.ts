@@ -10,13 +10,17 @@ import type { KeyPair } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/system/fake-clock.ts'
 import { FakeLog } from '../../testing/system/fake-log.ts'
 import type { Authorize } from './access-review.ts'
-import { MetricsServer } from './metrics-server.ts'
+import { listenAddresses, MetricsServer, type MetricsServerOptions } from './metrics-server.ts'
 import { selfSigned } from './self-signed.ts'
 import { parseTlsFlags, type TlsFlags } from './tls-options.ts'
 
 const allow: Authorize = async () => 'ok'
 
-async function open(t: TestContext, given: { flags?: TlsFlags; certDir?: string; authorize?: Authorize } = {}) {
+type Given = { flags?: TlsFlags } & Partial<
+  Pick<MetricsServerOptions, 'certDir' | 'authorize' | 'hosts' | 'plainPaths'>
+>
+
+async function open(t: TestContext, given: Given = {}) {
   const clock = new FakeClock(Date.now())
   const log = new FakeLog()
   const served: string[] = []
@@ -24,7 +28,8 @@ async function open(t: TestContext, given: { flags?: TlsFlags; certDir?: string;
     clock,
     log,
     port: 0,
-    hosts: ['127.0.0.1'],
+    hosts: given.hosts ?? ['127.0.0.1'],
+    plainPaths: given.plainPaths,
     tls: parseTlsFlags(given.flags ?? {}).options,
     certDir: given.certDir ?? '/nonexistent',
     authorize: given.authorize ?? allow,
@@ -196,4 +201,44 @@ test('a certificate that does not match its key is logged once, and the old one 
   clock.advance(5_000)
   assert.equal(await serialNumber(server.port), before)
   assert.equal(log.lines.filter(({ level }) => level === 'error').length, 1)
+})
+
+const refuse: Authorize = async () => ({ status: 401, text: 'Unauthorized' })
+
+async function getPlain(port: number, path: string, host = '127.0.0.1'): Promise<[number, string]> {
+  const response = await fetch(`http://${host}:${port}${path}`, { headers: { authorization: 'Bearer admin' } })
+  return [response.status, await response.text()]
+}
+
+test('a plain path needs no token by HTTP, and still needs one by HTTPS on the same port', async t => {
+  const { server } = await open(t, { authorize: refuse, plainPaths: () => ['/metrics'] })
+  assert.deepEqual(await getPlain(server.port, '/metrics'), [200, 'metallb_x 1\n'])
+  assert.equal((await get(server.port, '/metrics')).status, 401)
+})
+
+test('no other path is served by HTTP, even to a token that may read it', async t => {
+  const { server } = await open(t, { plainPaths: () => ['/metrics'] })
+  for (const path of ['/guarded', '/metrics/../guarded']) assert.equal((await getPlain(server.port, path))[0], 404)
+})
+
+test('without a plain path the port speaks only TLS', async t => {
+  for (const plainPaths of [undefined, () => []]) {
+    const { server } = await open(t, { plainPaths })
+    await assert.rejects(getPlain(server.port, '/metrics'), /fetch failed/)
+    assert.equal((await get(server.port, '/metrics')).status, 200)
+  }
+})
+
+test('it listens on each of its addresses, and on no other', {
+  skip: process.platform !== 'linux' && 'needs the loopback addresses of Linux',
+}, async t => {
+  const { server } = await open(t, { hosts: ['127.0.0.2', '127.0.0.1'], plainPaths: () => ['/metrics'] })
+  for (const host of ['127.0.0.2', '127.0.0.1']) assert.equal((await getPlain(server.port, '/metrics', host))[0], 200)
+  await assert.rejects(getPlain(server.port, '/metrics', '127.0.0.3'), /fetch failed/)
+})
+
+test("the addresses in upstream's flags mean what they mean in Go", () => {
+  assert.deepEqual(listenAddresses('192.0.2.1', 'localhost'), ['192.0.2.1', '127.0.0.1'])
+  assert.deepEqual(listenAddresses('127.0.0.1', 'localhost'), ['127.0.0.1'])
+  for (const all of ['', '0.0.0.0', '::']) assert.equal(listenAddresses(all, 'localhost'), undefined)
 })

@@ -441,6 +441,36 @@ test('a kind whose CRD is optional has no objects while that is missing, and cau
   assert.deepEqual(log.lines, [])
 })
 
+for (const [code, reason] of [
+  [404, 'NotFound'],
+  [403, 'Forbidden'],
+] as const)
+  test(`a dispensable kind that gets ${code} is not awaited, is logged once, and is read when it appears`, async t => {
+    const fast: Clock = { ...systemClock, monotonic: () => systemClock.monotonic() * 1_000 }
+    const { api, context, log } = await open(t, {}, fast)
+    const reflector = new Reflector(context, type, { dispensable: true, timing: { pollMs: 1, backoffMs: () => 1 } })
+    t.after(() => reflector.stop())
+    api.allowed = code === 404
+    let refusals = 0
+    let isMissing = true
+    const refuse: Handler = (_request, response) => {
+      refusals++
+      if (isMissing) api.once('list', refuse)
+      answer(response, code, status(code, reason, 'not in this release'))
+    }
+    api.once('list', refuse)
+    assert.equal(reflector.isAwaited, true)
+    reflector.start()
+    await waitFor(() => !reflector.isAwaited, 'the kind counts as unavailable')
+    const [linesBefore, refusalsBefore] = [log.lines.length, refusals]
+    await waitFor(() => refusals > refusalsBefore + 2, 'further lists')
+    assert.deepEqual([reflector.synced, log.lines.length], [false, linesBefore])
+    assert.match(String(log.lines.at(-1)?.fields.msg), /working without it/)
+    isMissing = false
+    await reflector.whenSynced()
+    assert.equal(reflector.list().length, 2)
+  })
+
 /** Refuses every watch from now on. */
 function forbidWatches(api: ScriptedApi): void {
   api.once('watch', (_request, response) => {

@@ -78,9 +78,12 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
   // FRR must survive a restart of this process while the API server is unreachable. So until the Pod is known, the
   // kubelet may ask for the liveness in both ways.
   let plainPaths = [LIVENESS_PATH]
-  void hasPlainMetrics(api, flags['metrics-port'], log).then(isPlain => {
-    plainPaths = isPlain ? [LIVENESS_PATH, flags['metrics-path']] : []
-  })
+  hasPlainMetrics(api, flags['metrics-port'], log).then(
+    isPlain => {
+      plainPaths = isPlain ? [LIVENESS_PATH, flags['metrics-path']] : []
+    },
+    error => log.error({ op: 'startup', error, msg: 'cannot read this Pod, so the metrics need TLS and a token' }),
+  )
   return new MetricsServer({
     clock,
     log,
@@ -95,17 +98,12 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
   })
 }
 
-/** False outside a Pod, and if the Pod cannot be read. */
+/** False outside a Pod. Rejects if the API server refuses to show the Pod. */
 async function hasPlainMetrics(kube: KubeClient, port: number, log: Logger): Promise<boolean> {
   const { access } = kube.connection
   const running = await podOfToken(access)
   if (running === undefined) return false
   const contact = new ApiServerWait({ kube, clock, random, log })
-  try {
-    const pod = await findOwnPod({ contact, access, namespace: access.namespace ?? '', name: running.name, port })
-    return pod.hasPlainMetrics
-  } catch (error) {
-    log.error({ op: 'startup', error, msg: 'cannot read the own Pod, serving only HTTPS' })
-    return false
-  }
+  const pod = await findOwnPod({ contact, access, namespace: access.namespace ?? '', name: running.name, port })
+  return pod.hasPlainMetrics
 }

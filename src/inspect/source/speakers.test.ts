@@ -140,3 +140,11 @@ test('the certificate is not known to a user who may not list the states', async
     whyUnknown: "the controller's certificate is in its ConfigurationState, which the user may not list",
   })
 })
+
+test("under the CRDs of upstream's older releases, the user's permissions are not blamed", async () => {
+  const live = new FakeLiveCluster()
+  live.refuse('NOT_FOUND', 'configurationstates')
+  assert.deepEqual((await serverOf(N1, live)).certificate, {
+    whyUnknown: 'the speaker cannot publish its certificate without the CRD ConfigurationState',
+  })
+})

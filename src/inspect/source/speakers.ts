@@ -33,7 +33,7 @@ import {
 } from '../../speaker-api/read.ts'
 import type { Answers, Silent } from './answers.ts'
 import type { Cluster } from './cluster.ts'
-import { ifReadable } from './fact.ts'
+import { factOf } from './fact.ts'
 import { healthPortOf, metricsPortOf, podsOf, speakerNodes } from './pods.ts'
 
 export interface SpeakerClientOptions {
@@ -193,7 +193,7 @@ export class SpeakerClient {
     const { kube, servers, clock, port, graceMs, published } = this.#options
     if (pods[0] === undefined) return []
     const { namespace } = pods[0].metadata
-    const states = published ?? (await ifReadable(kube.list(configurationStates, { namespace })))
+    const states = published ?? (await listPublished(kube, namespace))
     const requests = pods.map(async pod => read(await servers.get(serverOf(pod, states, port), path)))
     const answers = graceMs === undefined ? requests : together(requests, graceMs, clock)
     return Promise.all(pods.map(async (pod, index) => ({ pod, state: await answers[index]!.catch(refusal) })))
@@ -242,8 +242,15 @@ function together<T>(answers: readonly Promise<T>[], graceMs: number, clock: Clo
   return answers.map(answer => Promise.race([answer, late]))
 }
 
-/** Undefined if the user may not list them. */
-type Published = readonly ConfigurationStateResource[] | undefined
+/** Undefined if the user may not list them, and `missing` if the cluster does not have their CRD. */
+type Published = readonly ConfigurationStateResource[] | 'missing' | undefined
+
+/** @throws KubeError if the API server is unreachable */
+async function listPublished(kube: SpeakerClientOptions['kube'], namespace: string | undefined): Promise<Published> {
+  const fact = await factOf(kube.list(configurationStates, { namespace }))
+  if (fact.state === 'unreachable') throw fact.error
+  return fact.state === 'missing' ? 'missing' : fact.value
+}
 
 function serverOf(pod: PodResource, states: Published, port: number | undefined): MetricsServer {
   const { name, namespace = '' } = pod.metadata
@@ -263,6 +270,8 @@ export function certificateOf(pod: PodResource, states: Published): MetricsServe
   const component = podsOf('controller', [pod]).length > 0 ? 'controller' : 'speaker'
   if (states === undefined)
     return { whyUnknown: `the ${component}'s certificate is in its ConfigurationState, which the user may not list` }
+  if (states === 'missing')
+    return { whyUnknown: `the ${component} cannot publish its certificate without the CRD ConfigurationState` }
   const own = states.find(({ metadata }) => metadata.ownerReferences?.some(owner => owner.uid === uid))
   const { annotations = {} } = own?.metadata ?? {}
   const fingerprint = annotations[POD_CERTIFICATE_PREFIX + uid] ?? annotations[CERTIFICATE_ANNOTATION]

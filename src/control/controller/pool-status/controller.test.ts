@@ -15,7 +15,15 @@ class StatusSetup {
     this.setup = new ServiceSetup({ active })
     const { kube, metrics, clock, log, controller } = this.setup
     const pools = kube.informer(ipAddressPools)
-    this.status = new PoolStatusController({ pools, api: kube, namespace: 'metallb-system', usage: controller, metrics, clock, log })
+    this.status = new PoolStatusController({
+      pools,
+      api: kube,
+      namespace: NAMESPACE,
+      usage: controller,
+      metrics,
+      clock,
+      log,
+    })
     this.status.start()
   }
 
@@ -154,4 +162,26 @@ test('a pool that is deleted during the write causes no error', async () => {
     setup.setup.log.lines.filter(({ level }) => level === 'error'),
     [],
   )
+})
+
+test('without the permission to write the status it warns once, and stops trying', async t => {
+  const setup = new StatusSetup()
+  const { kube, log } = setup.setup
+  t.mock.method(kube, 'create', async () => ({ status: { allowed: false } })) // the access review
+  kube.fail = (_verb, type) => {
+    if (type === ipAddressPools) throw new KubeError('FORBIDDEN', 'cannot update ipaddresspools/status')
+  }
+  await setup.pools({ p: ['10.0.0.0/24'] })
+  const waitOneMinute = async () => {
+    for (let second = 0; second < 60; second++) await setup.shown('p')
+  }
+  await waitOneMinute()
+  const { writes } = setup
+  await waitOneMinute()
+  assert.equal(setup.writes, writes)
+  await setup.setup.put('A')
+  await waitOneMinute()
+  assert.equal(setup.writes, writes + 1)
+  assert.equal(log.lines.filter(({ level }) => level === 'warn').length, 1)
+  assert.equal(setup.gauge('addresses_in_use_total', 'p'), 1)
 })
