@@ -15,7 +15,7 @@ const VERBS: Readonly<Record<string, string>> = { replace: 'update' }
 
 /** The files with API requests of both daemons, and of each. */
 const BOTH = [
-  'src/apps/daemon.ts',
+  'src/apps/own-pod.ts',
   'src/adapters/kube/events.ts',
   'src/adapters/http/*.ts',
   'src/control/shared/config/*.ts',
@@ -79,7 +79,7 @@ interface Request {
   readonly from: string
 }
 
-const INFORMERS = /(?:informers|further)\.of\(([\w.#]+)(, \{ namespace)?/g
+const INFORMERS = /(?:informers|further)\.of\(([\w.#]+)(, \{\s+namespace)?/g
 const CALLS = /\b(?:kube|api)\.(get|list|create|replace|patch|delete)\(([\w.#]+)(?:, ?(.*)|\))/g
 
 const filesOf = (...patterns: string[]) =>
