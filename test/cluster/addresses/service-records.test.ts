@@ -27,8 +27,7 @@ import { SERVICES, serviceYaml } from '../../framework/workloads/index.ts'
 import { helmOf } from '../shared/helm-switch.ts'
 
 const RELEASE = releaseAt('6a136a20')
-const UPGRADING = 'docs/guide/upgrading.md'
-const [BY_KUSTOMIZE = '', BY_HELM = ''] = commandsOf(UPGRADING, 'Roll the controller back first')
+const [BY_KUSTOMIZE = '', BY_HELM = '', REMOVE_CONDITIONS = ''] = commandsOf('CHANGELOG.md', '0.2.0')
 
 const read = async (name: string) => recordsOf(await kube.get(services, { namespace: 'default', name }))
 
@@ -174,7 +173,7 @@ describe("the controller's records", needs(RELEASE), () => {
       await rollControllerBack(BY_KUSTOMIZE)
       await kubectl('apply', '-k', dir)
       await rolledOut()
-      await shell(commandsOf(UPGRADING, 'Remove outdated conditions')[0]!)
+      await shell(REMOVE_CONDITIONS)
       await untilAll('the conditions to go', ({ records }) => records === undefined)
     }))
 
