@@ -1,4 +1,4 @@
-/** The results as Markdown, in the form that docs/reference/comparison.md has and tools/chart reads. */
+/** The results as Markdown, in the form that test/upstream/RESULTS.md has and tools/chart reads. */
 import type { ComparedCluster } from './clusters.ts'
 import type { EventName } from './events.ts'
 import { reasonsOf, serviceTitleOf } from './report.ts'

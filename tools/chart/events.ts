@@ -1,4 +1,4 @@
-/** The events that the chart shows. They include those in which ours is no better without high availability. */
+/** The events that the chart shows. They include those in which ours gains little. */
 import { type Row, type RowKey, readRow } from './table.ts'
 
 interface Caption {
@@ -13,8 +13,8 @@ const CLUSTER = { cluster: 'workers', service: 'layer 2, Cluster', setup: 'traff
 const INGRESS = { cluster: 'behind-ingress', service: 'ingress', setup: 'behind an ingress' }
 
 const EVENTS: readonly (Caption & RowKey)[] = [
-  { title: 'A node loses power', event: 'power-loss', ...LOCAL },
   { title: 'A node loses power', event: 'power-loss', ...CLUSTER },
+  { title: 'A node loses power', event: 'power-loss', ...LOCAL },
   { title: 'A node loses power', event: 'power-loss', ...INGRESS },
   { title: 'A node hangs', event: 'hang', ...LOCAL },
   { title: 'A link is down for 2 s', event: 'link-flap', ...LOCAL },

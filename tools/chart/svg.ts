@@ -1,21 +1,21 @@
 /** Draws each figure as a bar with its number, all on one linear scale. */
 import type { ChartedEvent } from './events.ts'
-import { type Figure, INSTALLATIONS, PAGE } from './table.ts'
+import { type Figure, PAGE } from './table.ts'
 
 export const CHART = 'docs/images/comparison.svg'
 
 const TITLE = 'How long new connections failed'
-const SUBTITLE = 'HA is high availability, which “npm run deploy” installs.'
+const SUBTITLE = 'Ours is what “npm run deploy” installs.'
 
 /** The chart is narrow, so that a phone shrinks its text only a little. */
 const WIDTH = 420
 const MARGIN = 10
-const BAR_LEFT = 130
-const MAX_BAR_WIDTH = 220
+const BAR_LEFT = 86
+const MAX_BAR_WIDTH = 264
 const BAR_HEIGHT = 14
 const LINE_HEIGHT = 19
 const HEADER_HEIGHT = 78
-const EVENT_HEIGHT = 92
+const EVENT_HEIGHT = 73
 
 // The chart has its own background, because a page's theme need not be the browser's.
 const STYLE = `
@@ -29,9 +29,8 @@ text { font: 15px Helvetica, Arial, sans-serif; fill: var(--ink) }
 .note { font-size: 14px; fill: var(--note) }
 .worse { fill: var(--worse) }
 .paper { fill: var(--paper) }
-.bar0 { fill: #8c959f }
-.bar1 { fill: #e08a00 }
-.bar2 { fill: #2f81f7 }
+.bar-upstream { fill: #8c959f }
+.bar-ours { fill: #2f81f7 }
 `
 
 const text = (style: string, x: number, y: number, content: string) =>
@@ -40,7 +39,7 @@ const box = (style: string, x: number, y: number, width: number, height: number)
   `<rect class="${style}" x="${x}" y="${y}" width="${width}" height="${height}"/>`
 
 export function drawChart(events: readonly ChartedEvent[]): string {
-  const maxSeconds = Math.max(1, ...events.flatMap(({ figures }) => figures.map(({ seconds }) => seconds)))
+  const maxSeconds = Math.max(1, ...events.flatMap(({ upstream, ours }) => [upstream.seconds, ours.seconds]))
   const versions = [...new Set(events.map(({ version }) => version))]
   const footerY = HEADER_HEIGHT + events.length * EVENT_HEIGHT
   const height = footerY + MARGIN
@@ -58,16 +57,18 @@ export function drawChart(events: readonly ChartedEvent[]): string {
   ].join('\n')
 }
 
-function drawEvent({ title, setup, figures }: ChartedEvent, titleY: number, maxSeconds: number): string[] {
-  const bars = figures.flatMap((figure, index) => {
-    // The tables' last column comes first, because it is what the README's command installs.
-    const y = titleY + (figures.length - index) * LINE_HEIGHT
-    const width = Number(((figure.seconds * MAX_BAR_WIDTH) / maxSeconds).toFixed(1))
-    const warning = warningOf(figure, figures[0]!)
+function drawEvent({ title, setup, upstream, ours }: ChartedEvent, titleY: number, maxSeconds: number): string[] {
+  const series = [
+    { name: 'upstream', seconds: upstream.seconds, warning: '' },
+    { name: 'ours', seconds: ours.seconds, warning: warningOf(ours, upstream) },
+  ]
+  const bars = series.flatMap(({ name, seconds, warning }, index) => {
+    const y = titleY + (index + 1) * LINE_HEIGHT
+    const width = Number(((seconds * MAX_BAR_WIDTH) / maxSeconds).toFixed(1))
     return [
-      text('note', MARGIN, y, INSTALLATIONS[index]!),
-      box(`bar${index}`, BAR_LEFT, y + 2 - BAR_HEIGHT, width, BAR_HEIGHT),
-      text(warning ? 'worse' : 'label', BAR_LEFT + Math.round(width) + 6, y, `${figure.seconds} s${warning}`),
+      text('note', MARGIN, y, name),
+      box(`bar-${name}`, BAR_LEFT, y + 2 - BAR_HEIGHT, width, BAR_HEIGHT),
+      text(warning ? 'worse' : 'label', BAR_LEFT + Math.round(width) + 6, y, `${seconds} s${warning}`),
     ]
   })
   return [text('label', MARGIN, titleY, `<tspan class="event">${title}</tspan>, ${setup}`), ...bars]

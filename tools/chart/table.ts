@@ -1,8 +1,8 @@
 /** Reads the tables that test/upstream/table.ts prints, from the page that quotes them. */
-export const PAGE = 'docs/reference/comparison.md'
+export const PAGE = 'test/upstream/RESULTS.md'
 
-/** In the order of the tables' columns. */
-export const INSTALLATIONS = ['upstream', 'ours without HA', 'ours with HA']
+/** The tables have a column for upstream, and one each for ours without and with high availability. */
+const COLUMNS = 3
 
 export interface RowKey {
   readonly cluster: string
@@ -19,8 +19,9 @@ export interface Figure {
 export interface Row {
   /** The version of ours that was measured. */
   readonly version: string
-  /** One for each installation. */
-  readonly figures: readonly Figure[]
+  readonly upstream: Figure
+  /** With high availability, which `npm run deploy` installs. */
+  readonly ours: Figure
 }
 
 export function readRow(page: string, { cluster, event, service }: RowKey): Row {
@@ -29,9 +30,9 @@ export function readRow(page: string, { cluster, event, service }: RowKey): Row 
   const row = rowsOfEvent(section, event).find(([name]) => name === service || name === 'all')
   if (row === undefined) throw new Error(`${PAGE} has no row "${service}" for ${event} in the cluster ${cluster}`)
   const figures = row.slice(1).map(figureOf)
-  if (figures.length !== INSTALLATIONS.length || figures.some(({ seconds }) => Number.isNaN(seconds)))
+  if (figures.length !== COLUMNS || figures.some(({ seconds }) => Number.isNaN(seconds)))
     throw new Error(`${PAGE}: the row "${row.join(' | ')}" of ${event} must have the seconds of each installation`)
-  return { version: section.match(caption)![1]!, figures }
+  return { version: section.match(caption)![1]!, upstream: figures[0]!, ours: figures.at(-1)! }
 }
 
 /** The cells after the first column, which names the event only in the first of its rows. */

@@ -1,4 +1,4 @@
-// Draws the README's chart from the tables in docs/reference/comparison.md. With --check it writes nothing
+// Draws the README's chart from the tables in test/upstream/RESULTS.md. With --check it writes nothing
 // and fails if the chart differs.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { readEvents } from '../chart/events.ts'

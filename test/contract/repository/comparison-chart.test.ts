@@ -1,4 +1,4 @@
-/** The README's chart shows figures from the tables of docs/reference/comparison.md. */
+/** The README's chart shows figures from the tables of test/upstream/RESULTS.md. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
@@ -18,19 +18,19 @@ test('the chart is current', () => {
   assert.ok(isCurrent, `${CHART} is outdated: run node tools/generate/chart.ts`)
 })
 
-test('bars are proportional to the seconds', () => {
-  const chart = chartOf('10 s, reset, restarts: 1 | **20 s, reset, stalled** | 0.5 s')
-  const lengths = [...chart.matchAll(/class="bar\d"[^>]* width="(.*?)"/g)].map(([, width]) => Number(width))
+test('the bars of upstream and of ours with high availability are proportional to the seconds', () => {
+  const chart = chartOf('10 s, reset, restarts: 1 | 20 s | **0.5 s, reset, stalled**')
+  const lengths = [...chart.matchAll(/class="bar-\w+"[^>]* width="(.*?)"/g)].map(([, width]) => Number(width))
   assert.deepEqual(
     lengths.map(length => length / lengths[0]!),
-    [1, 2, 0.05],
+    [1, 0.05],
   )
 })
 
 test('each bar has its number, and says if ours is worse, even with a shorter bar', () => {
   const labelsOf = (cells: string) => chartOf(cells).match(/(?<=>)[\d.]+ s[^<]*/g)
-  assert.deepEqual(labelsOf('2 s | **0.4 s, reset** | 0 s'), ['2 s', '0.4 s, but open connections break', '0 s'])
-  assert.deepEqual(labelsOf('2 s, reset | 0.4 s, reset | **9 s**'), ['2 s', '0.4 s', '9 s, worse'])
+  assert.deepEqual(labelsOf('2 s | 0 s | **0.4 s, reset**'), ['2 s', '0.4 s, but open connections break'])
+  assert.deepEqual(labelsOf('2 s, reset | 0.4 s, reset | **9 s**'), ['2 s', '9 s, worse'])
 })
 
 test('a table that cannot be read is an error', () => {
