@@ -1,4 +1,9 @@
-/** Which routers get the routes of a Service from which nodes. */
+/**
+ * Which routers get the routes of a Service from which nodes.
+ *
+ * Two sessions have the same router if they come from one BGPPeer, or have the same peer address and VRF. A node does
+ * not know the sessions of upstream's speakers, and without memberlist it knows only its own.
+ */
 import { memoizedByName } from '../collections/memoized.ts'
 import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
 import { selects } from '../kubernetes/labels.ts'

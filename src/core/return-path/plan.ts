@@ -1,4 +1,10 @@
-/** Decides to which next hops a node sends replies. */
+/**
+ * Decides to which next hops a node sends replies.
+ *
+ * The first of these that matches a request decides: a gateway that the Node's annotation names on its interface, a BGP
+ * peer or the gateway of a default route with its source MAC, and else that MAC itself. Clients in the interface's own
+ * subnet get their replies directly.
+ */
 import { type Address, type Family, prefixOf, sameAddress } from '../ip/index.ts'
 import { GATEWAYS_ANNOTATION, parseGateways } from './gateways.ts'
 import type {

@@ -1,6 +1,9 @@
 /**
  * Where a packet of an unknown connection goes: to the holder with the lowest address, and from each holder to the next
  * higher one. Addresses only rise, so no packet loops, even if the nodes disagree about who the holders are.
+ *
+ * A packet usually takes one extra hop in layer 2, and with BGP it visits half of the holders. If none knows the
+ * connection, the last one resets it. Only the `MAX_HOPS` holders with the lowest addresses keep their connections.
  */
 import { type Address, compareAddresses } from '../../core/ip/index.ts'
 import type { PassingRoute } from '../../ports/index.ts'

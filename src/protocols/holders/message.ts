@@ -1,4 +1,9 @@
-/** The UDP messages: three bytes of magic, one of type, and addresses of the packet's own IP family. */
+/**
+ * The UDP messages: three bytes of magic, one of type, and addresses of the packet's own IP family.
+ *
+ * They are not authenticated, and are accepted only from the link itself. As with ARP, a host on that link can forge
+ * them, and so attract the packets of connections that have moved.
+ */
 import { type Address, addressBytes, BITS, type Family } from '../../core/ip/index.ts'
 
 export const MAGIC: readonly number[] = [0x6d, 0x6b, 0x63]

@@ -1,6 +1,9 @@
 /**
  * Finds the /64 prefixes that the routers of a link advertise. One advertisement may be false, so it changes nothing by
  * itself: the routers are solicited, and a change counts when the same router repeats it.
+ *
+ * Advertisements are not authenticated, so a host that keeps answering in the router's name is believed. Only RA Guard
+ * on the switch (RFC 6105) prevents that.
  */
 import { PREFIX_LENGTH } from '../../core/link-prefix/index.ts'
 import type { PrefixInformation } from './prefix-option.ts'

@@ -1,4 +1,9 @@
-/** The rules that answer ping for the addresses of Services, and refuse what would be routed back to the router. */
+/**
+ * The rules that answer ping for the addresses of Services, and refuse what would be routed back to the router.
+ *
+ * They need Linux 5.9, because older kernels cannot reject a packet before routing. Packets of the node and of its Pods
+ * are not treated.
+ */
 import { groupBy } from '../../../core/collections/sets.ts'
 import { type Address, addressBytes, type Family, type Prefix } from '../../../core/ip/index.ts'
 import type { PingRules } from '../../../ports/index.ts'

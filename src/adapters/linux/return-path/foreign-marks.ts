@@ -1,4 +1,8 @@
-/** Finds the mark bits that other nftables tables use, including those that iptables-nft wrote. */
+/**
+ * Finds the mark bits that other nftables tables use, including those that iptables-nft wrote.
+ *
+ * Marks in iptables-legacy, in eBPF programs and in nftables maps are not found.
+ */
 import { comparedBits, type ForeignUse, writtenBits } from '../../../core/return-path/index.ts'
 import { attributesOf, type NetlinkClient, readText, readUint32, recordsOf } from '../netlink/request.ts'
 import { be32, EXPRESSION, FIELDS, KEY_MARK, NFTA_DATA_VALUE } from '../nftables/expressions.ts'

@@ -2,6 +2,11 @@
  * The controller's part of `--no-fail-back`: records on each Service which node announces it by layer 2. Speakers elect
  * that node as long as no candidate is better. The Service holds the record because all speakers watch it anyway, and
  * because it outlives their Pods and their ServiceL2Statuses.
+ *
+ * A node takes its addresses back if it returns within about 5 s, or if the API server or all controllers were down
+ * with it. After a partition the recorded node is the owner. A node that is cut off labels its statuses as interim, and
+ * is not recorded. Exactly half of the nodes cannot tell a partition from the failure of the others, so they are
+ * recorded.
  */
 import {
   INTERIM_OWNER_LABEL,

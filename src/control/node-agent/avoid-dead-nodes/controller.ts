@@ -1,4 +1,10 @@
-/** Keeps new connections away from the Pods of the nodes that this node's speaker finds dead. */
+/**
+ * Keeps new connections away from the Pods of the nodes that this node's speaker finds dead.
+ *
+ * This needs neither a majority nor the API server, and there are no rules while all nodes live. UDP flows get another
+ * Pod. Open TCP connections are not touched, so none breaks if a living node is taken for dead. Cluster IPs, nodePorts
+ * and SCTP are not covered.
+ */
 import type { EndpointSliceResource } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { LastingProblems } from '../../../core/reasons/lasting-problems.ts'

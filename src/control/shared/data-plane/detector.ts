@@ -1,4 +1,9 @@
-/** Learns what translates the Services on this node, and remembers it while that program is down. */
+/**
+ * Learns what translates the Services on this node, and remembers it while that program is down.
+ *
+ * A program that serves kube-proxy's health port is taken for kube-proxy, unless the node has the interface of a CNI
+ * that `core/kubernetes/data-plane.ts` lists.
+ */
 import { Listeners } from '../../../core/collections/listeners.ts'
 import { type Cni, type DataPlane, dataPlaneOf, findCni, IPVS_INTERFACE } from '../../../core/kubernetes/data-plane.ts'
 import type { Clock, StreamTarget, Task } from '../../../ports/index.ts'

@@ -1,4 +1,10 @@
-/** Follows the default gateways of the node, for BGPPeers with `metallb.io/peer-from`. */
+/**
+ * Follows the default gateways of the node, for BGPPeers with `metallb.io/peer-from`.
+ *
+ * All default routes of the main table count, whatever their metric. A link-local gateway becomes an unnumbered peer on
+ * its interface. A route does not show that several routers share its next hop, as with VRRP, so such a gateway gets
+ * only one session.
+ */
 import { Listeners } from '../../../core/collections/listeners.ts'
 import {
   bgpPeerOf,

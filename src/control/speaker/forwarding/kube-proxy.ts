@@ -1,5 +1,8 @@
 /**
  * Queries kube-proxy whether it has written its rules and keeps them up to date. A problem is a text, or undefined.
+ *
+ * The check sends no traffic through the node. It misses a wrong firewall rule, and rules that someone deletes while
+ * kube-proxy runs.
  */
 import type { NodeResource } from '../../../api/kubernetes/index.ts'
 import { type Address, type Family, parseAddress } from '../../../core/ip/index.ts'

@@ -1,5 +1,9 @@
 /**
  * Whether this node forwards Service traffic, from the results of the health check and the state of the other nodes.
+ *
+ * A node whose port is closed counts as unknown, and announces like a healthy one, if no node has passed the check for
+ * `GRACE_MS` or if another one serves without the port. So if a whole cluster boots and no kube-proxy runs in that
+ * time, no node waits for its own.
  */
 import { type Forwarding, type NodeReport, passesCheck } from '../../../core/announcement/index.ts'
 import { type DataPlane, isKubeProxy, mayBeReplaced } from '../../../core/kubernetes/data-plane.ts'

@@ -1,4 +1,9 @@
-/** Publishes the subnets in which this node has a working link, and the links on which it cannot do NDP. */
+/**
+ * Publishes the subnets in which this node has a working link, and the links on which it cannot do NDP.
+ *
+ * There is room for about 18 IPv4 or 5 dual-stack networks. A node with more publishes none, and is never passed over
+ * for its subnets.
+ */
 import { UNNAMED_LINKS } from '../../../core/announcement/index.ts'
 import { type Address, formatPrefix, hasSubnet, prefixOf, sameAddress } from '../../../core/ip/index.ts'
 import type { Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'

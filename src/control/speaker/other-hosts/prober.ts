@@ -34,7 +34,12 @@ export const RECHECK_MS = 30_000
 /** One probe or its answer may be lost. */
 const MISSES_TO_CLEAR = 2
 
-/** Probes a newly assigned address once, after its first announcement, and reports another host that answers. */
+/**
+ * Probes a newly assigned address once, after its first announcement, and reports another host that answers.
+ *
+ * A failover or a restart of the speaker causes no probe, so the report of a conflict then ends until the other host
+ * claims the address again.
+ */
 export class Prober implements Task {
   readonly name = 'address probes'
   readonly #options: ProberOptions
