@@ -19,11 +19,11 @@ test('the chart is current', () => {
 })
 
 test('the bars of upstream and of ours with high availability are proportional to the seconds', () => {
-  const chart = chartOf('10 s, reset, restarts: 1 | 20 s | **0.5 s, reset, stalled**')
+  const chart = chartOf('10 s, reset, restarts: 1 | 20 s | **2.5 s, reset, stalled**')
   const lengths = [...chart.matchAll(/class="bar-\w+"[^>]* width="(.*?)"/g)].map(([, width]) => Number(width))
   assert.deepEqual(
     lengths.map(length => length / lengths[0]!),
-    [1, 0.05],
+    [1, 0.25],
   )
 })
 
