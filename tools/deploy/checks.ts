@@ -1,4 +1,5 @@
 /** What would keep MetalLB from serving in this cluster. These checks run before the build. */
+import { PROBE_SOURCES } from '../../src/adapters/linux/keep-connections/ruleset.ts'
 import { parseNode } from '../../src/api/index.ts'
 import { formatWithHint } from '../../src/core/config/index.ts'
 import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains } from '../../src/core/ip/index.ts'
@@ -11,6 +12,7 @@ import { check } from '../../src/inspect/validate/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
 import { type ClusterState, isReady, NAMESPACE, type Node } from './cluster.ts'
 import type { Values } from './helm.ts'
+import { AGENT_OPTIONS, flagNameOf } from './high-availability.ts'
 import { runsServiceLb } from './k3s.ts'
 import { isComponent, isWorkload, podOf } from './running.ts'
 
@@ -76,6 +78,21 @@ export function* checkCpuLimits(objects: readonly KubeObject[]): Iterable<Findin
   }
 }
 
+/** Warns in the run that turns keeping connections on, because the harm comes with the first probe. */
+export function* checkProbes(objects: readonly KubeObject[], running: readonly KubeObject[]): Iterable<Finding> {
+  if (objects.some(keepsConnections) && !running.some(keepsConnections))
+    yield warning(
+      `keeping connections sends probes with the foreign source address ${PROBE_SOURCES.ipv4}. ` +
+        'A switch with IP source guard or port security can shut the port for them. ' +
+        'On such a network, add --set keepConnections.enabled=false',
+    )
+}
+
+function keepsConnections(object: KubeObject): boolean {
+  const args = isWorkload(object) ? object.spec.template.spec.containers.flatMap(({ args = [] }) => args) : []
+  return args.map(flagNameOf).includes(AGENT_OPTIONS.keepConnections)
+}
+
 function* checkPlacement({ nodes, values: { controller, speaker, highAvailability } }: Facts): Iterable<Finding> {
   if (!speaker?.ignoreExcludeLB && nodes.every(({ metadata: { labels = {} } }) => EXCLUDE_LABEL in labels))
     yield error(
@@ -93,7 +110,9 @@ function* checkPlacement({ nodes, values: { controller, speaker, highAvailabilit
 
 function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, values }: Facts): Iterable<Finding> {
   if (values.loadBalancerClass) return
-  const remedy = 'turn it off (k3s: --disable=servicelb), or set loadBalancerClass (docs/guide/class.md)'
+  const remedy =
+    'turn it off (k3s: --disable=servicelb), or set loadBalancerClass ' +
+    '(docs/guide/pools.md#beside-another-load-balancer)'
   const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
   const service = services.find(
     one =>

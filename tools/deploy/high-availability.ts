@@ -15,7 +15,10 @@ export interface Extras {
 export const AGENT = 'return-path'
 
 /** The options that the data plane can rule out, each with its flag of speaker and agent. */
-const AGENT_OPTIONS = { keepConnections: '--keep-connections-port', avoidDeadNodes: '--avoid-dead-nodes-port' } as const
+export const AGENT_OPTIONS = {
+  keepConnections: '--keep-connections-port',
+  avoidDeadNodes: '--avoid-dead-nodes-port',
+} as const
 
 export const flagNameOf = (arg: string): string => arg.split('=')[0]!
 

@@ -3,7 +3,7 @@ import { areImagesCurrent } from '../image/built.ts'
 import { findEngine } from '../image/container.ts'
 import { hostOf, Registry } from '../release/registry.ts'
 import type { Change, Situation } from './change.ts'
-import { checkCpuLimits, checkNodes, type Finding, warning } from './checks.ts'
+import { checkCpuLimits, checkNodes, checkProbes, type Finding, warning } from './checks.ts'
 import { architecturesOf, Cluster, type Node } from './cluster.ts'
 import { helmChange } from './helm-change.ts'
 import type { Kubeconfig } from './kubeconfig.ts'
@@ -47,6 +47,7 @@ export async function makePlan(kubeconfig: Kubeconfig, options: Options): Promis
     ...checkNodes(nodes, registry),
     ...checkRollout(change?.objects ?? [], nodes),
     ...checkCpuLimits(change?.objects ?? []),
+    ...checkProbes(change?.objects ?? [], state.workloads),
     ...(change?.findings ?? []),
     ...(await checkRegistry(registry, change, options)),
   ]

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
-import { checkCluster, checkCpuLimits, checkNodes, type Facts } from '../../../tools/deploy/checks.ts'
+import { readAllInOne } from '../../../tools/deploy/all-in-one.ts'
+import { checkCluster, checkCpuLimits, checkNodes, checkProbes, type Facts } from '../../../tools/deploy/checks.ts'
 import type { Node } from '../../../tools/deploy/cluster.ts'
 import { defaultArgs, type Values } from '../../../tools/deploy/helm.ts'
 import { IMAGES } from '../../../tools/deploy/images.ts'
@@ -111,6 +112,14 @@ test("a speaker's CPU limit below 100m gets a note", () => {
     return [...checkCpuLimits([speakers])].length
   }
   assert.deepEqual(['25m', 0.05, '100m', '1', undefined].map(notesFor), [1, 1, 0, 0, 0])
+})
+
+test('the run that turns on keeping connections warns that its probes can shut a switch port', () => {
+  const plain = readAllInOne('native')
+  const keeping = readAllInOne('native-high-availability')
+  assert.match([...checkProbes(keeping, plain)][0]!.message, /192\.0\.0\.8.*shut the port.*enabled=false/)
+  assert.deepEqual([...checkProbes(plain, [])], [])
+  assert.deepEqual([...checkProbes(keeping, keeping)], [])
 })
 
 test('a rollout that would wait for a dead node is refused', () => {

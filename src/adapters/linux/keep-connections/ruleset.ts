@@ -40,7 +40,7 @@ export const ON_LINK_TTL = 255
  * A passed packet keeps the client's source address, and some networks drop such packets as spoofed. To find that out,
  * probes have a foreign source too. These addresses belong to no host (RFC 7600 section 4.8, RFC 6666).
  */
-const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
+export const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
 
 /** After conntrack (-200), and before the return path (-140) and kube-proxy's DNAT (-100). */
 const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority: -150 } as const
