@@ -143,7 +143,10 @@ function canHaveRules(
     return true
   } catch (error) {
     kernel.remove()
-    const message = `the kernel refuses the rules, which need the modules ${modules} (${(error as Error).message})`
+    // SELinux can forbid a container to load modules on demand.
+    const message =
+      `the kernel refuses the rules, which need the modules ${modules} (${(error as Error).message}). ` +
+      'If the node has these modules, load them at boot by a file in /etc/modules-load.d'
     problems.update([{ code: 'kernelError', message }])
     return false
   }

@@ -119,6 +119,7 @@ describe("the node agent's rules for Services", {
     t.after(() => tasks[0]!.stop())
     await tasks[0]!.start()
     assert.deepEqual([await check(), options.problems.current[0]?.code, hasRules()], [undefined, 'kernelError', false])
+    assert.match(options.problems.current[0]!.message, /nft_dup_ipv4.*modules-load\.d/)
   })
 
   describe('avoiding dead nodes', () => {
