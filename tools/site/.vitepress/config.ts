@@ -8,8 +8,8 @@ import { sidebarOf } from '../sidebar.ts'
 
 const { version, description } = JSON.parse(readFileSync('package.json', 'utf8'))
 
-/** The search leaves out source files and the pages about them. */
-const NOT_SEARCHED = /^(src|test|tools|deploy|bench|github|LICENSE|docs\/decisions)/
+/** The search leaves out source files and the pages for contributors. */
+const NOT_SEARCHED = /^(src|test|tools|deploy|bench|github|LICENSE|CONTRIBUTING|docs\/(decisions|ARCHITECTURE|release))/
 
 export default defineConfig({
   title: 'MetalLB in TypeScript',
@@ -24,7 +24,7 @@ export default defineConfig({
     html: false,
     attrs: { disable: true },
     anchor: { slugify: anchorOf },
-    config: markdown => markdown.disable('emoji').use(showFileNames).use(keepAnchors),
+    config: markdown => markdown.disable('emoji').use(showFileNames).use(keepAnchors).use(markFlags).use(labelCells),
   },
   vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
   themeConfig: {
@@ -65,4 +65,25 @@ function keepAnchors({ renderer }: MarkdownRenderer): void {
     const html = render(tokens, index, ...rest)
     return anchor ? html.replace(/(?<=href="[^"#]*)#[^"]*/, anchor) : html
   }
+}
+
+/** Browsers break a line after any hyphen. The style sheet forbids that within the flags that this marks. */
+function markFlags({ renderer }: MarkdownRenderer): void {
+  const render = renderer.rules.code_inline!
+  renderer.rules.code_inline = (...args) =>
+    render(...args).replace(/(?<=[> ])(-- )?--?[a-z][\w-]*/g, '<span class="flag">$&</span>')
+}
+
+/** Gives each cell its column's heading, because a phone shows the cells of a row below each other. */
+function labelCells({ core }: MarkdownRenderer): void {
+  core.ruler.push('label-cells', ({ tokens }) => {
+    let headings: string[] = []
+    let column = 0
+    for (const [index, token] of tokens.entries()) {
+      if (token.type === 'table_open') headings = []
+      if (token.type === 'th_open') headings.push(tokens[index + 1].content.replaceAll('`', ''))
+      if (token.type === 'tr_open') column = 0
+      if (token.type === 'td_open') token.attrSet('data-heading', headings[column++])
+    }
+  })
 }
