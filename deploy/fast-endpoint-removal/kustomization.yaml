@@ -1,4 +1,4 @@
-# An addition to any flavour: list it under `components` of your kustomization. See docs/guide/dead-nodes.md.
+# An addition to any flavour: list it under `components` of your kustomization. See docs/guide/high-availability.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

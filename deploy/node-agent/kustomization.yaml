@@ -1,4 +1,4 @@
-# The node agent with all features off: list it under `components` of your kustomization. See docs/guide/node-agent.md.
+# The node agent with all features off: list it under `components` of your kustomization. See docs/reference/node-agent.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

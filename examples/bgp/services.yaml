@@ -1,6 +1,10 @@
 apiVersion: v1
 kind: Service
-metadata: { name: web, namespace: default }
+metadata:
+  name: web
+  namespace: default
+  annotations:
+    metallb.io/address-pool: public
 spec:
   type: LoadBalancer
   selector: { app: web }

@@ -5,7 +5,7 @@ import { IMAGES } from './images.ts'
 import type { Manager } from './managers.ts'
 import { podOf, type Running } from './running.ts'
 
-const GUIDE = 'docs/guide/install.md#replace-only-the-images'
+const GUIDE = 'docs/guide/switch.md#replace-only-the-images'
 
 /** Upstream's last release with the defaults of 0.13: FRR mode in the chart, and metrics on port 7472. */
 const SUITABLE_RELEASE = '0.15.3'
@@ -65,7 +65,7 @@ interface OldPodSpec {
 
 function forOperator(registry: string): string[] {
   return [
-    '# Replace the operator: docs/guide/operator.md#replace-upstreams-operator',
+    '# Replace the operator: docs/reference/installation.md#replace-upstreams-operator',
     '# These are the images for deploy/operator/operator.yaml:',
     ...IMAGES.map(name => `${registry}/${name}:TAG`),
   ]

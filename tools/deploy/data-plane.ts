@@ -83,7 +83,7 @@ function whatRemains(values: Values, obstacles: ReadonlyMap<Option, string>, fai
     if (!obstacles.has(option) && values[option]?.enabled !== false) remaining.push(OPTIONS[option])
   if (values.fastEndpointRemoval?.enabled !== false) remaining.push('fast endpoint removal')
   if (!failsBack) remaining.push('no fail-back')
-  return `what remains: ${remaining.join(', ')} (docs/guide/distributions.md#data-planes)`
+  return `what remains: ${remaining.join(', ')} (docs/guide/distributions.md#what-high-availability-leaves-out)`
 }
 
 const felixConfigurations: ResourceType<KubeObject & { spec?: { bpfEnabled?: boolean } }> = {

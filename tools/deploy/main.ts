@@ -93,7 +93,7 @@ function afterFailure(error: unknown, made: readonly string[]): string {
   if (made.length === 0) return 'Nothing in the cluster was changed.'
   return `These exist now, and the last one may be incomplete:
 ${made.map(what => `- ${what}`).join('\n')}
-To go on, run the command again. docs/guide/install.md says how to switch back, or to remove MetalLB.`
+To go on, run the command again. docs/guide/upgrading.md says how to remove MetalLB.`
 }
 
 async function main(args: string[]): Promise<number> {

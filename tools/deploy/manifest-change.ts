@@ -103,7 +103,8 @@ function requireSupported(values: object, prefix = ''): void {
     if (SUPPORTED_VALUES.includes(path)) continue
     if (!isFields(value))
       throw new Error(
-        `MetalLB was installed from manifests, so the value ${path} does not apply, only ${SUPPORTED_VALUES.join(', ')}. ` +
+        `MetalLB was installed from manifests, so the value ${path} does not apply, ` +
+          `only ${SUPPORTED_VALUES.join(', ')}. ` +
           'Change pools and other settings with kubectl: this command keeps them.',
       )
     requireSupported(value, `${path}.`)

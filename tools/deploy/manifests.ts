@@ -22,7 +22,7 @@ interface Additions {
 
 /** Applying other manifests removes this label again, and the annotation too. */
 const OWNER = { label: 'app.kubernetes.io/managed-by', value: 'metallb-deploy' }
-/** On the speakers' DaemonSet: the values of high availability, as JSON. Flags need no record, because they are kept. */
+/** On the speakers' DaemonSet: the values of high availability, as JSON. Flags are kept without a record. */
 const VALUES_ANNOTATION = 'deploy.metallb.io/values'
 const KEPT_POD_FIELDS = [
   'nodeSelector',

@@ -1,4 +1,7 @@
-/** Which BGP sessions are down before a switch. `metallbctl` cannot query upstream's speakers, so FRR or the log tells. */
+/**
+ * Finds the BGP sessions that are down before a switch. `metallbctl` cannot query upstream's speakers, so this asks
+ * FRR, or reads the log.
+ */
 import { type PodResource, pods } from '../../src/api/index.ts'
 import { parseAddress, sameAddress } from '../../src/core/ip/index.ts'
 import { bgpModeOf, frrK8sPods, podsOf } from '../../src/inspect/source/index.ts'

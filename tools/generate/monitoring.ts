@@ -1,19 +1,19 @@
-// Writes the alerts and dashboards of tools/monitoring into deploy/ and the guide. With --check it writes nothing and
-// fails where a file differs.
+// Writes the alerts and dashboards of tools/monitoring into deploy/ and the reference. With --check it writes nothing
+// and fails where a file differs.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { DASHBOARDS } from '../monitoring/dashboards.ts'
 import { grafanaModel } from '../monitoring/grafana.ts'
 import { alertTable, chartTemplate, prometheusRule } from '../monitoring/rules.ts'
 
 const NOTICE = 'Written by tools/generate/monitoring.ts from tools/monitoring/alerts.ts; change it there.'
-const GUIDE = 'docs/guide/monitoring.md'
+const PAGE = 'docs/reference/alerts.md'
 const urlOf = (path: string) => new URL(`../../${path}`, import.meta.url)
 const read = (path: string) => (existsSync(urlOf(path)) ? readFileSync(urlOf(path), 'utf8') : '')
 
 const files = new Map([
   ['deploy/prometheus/common/alerts.yaml', `# ${NOTICE}\n${prometheusRule()}`],
   ['deploy/helm/metallb/templates/_alerts.tpl', `{{/* ${NOTICE} */}}\n${chartTemplate()}`],
-  [GUIDE, read(GUIDE).replace(/^\| alert \|.*\n(\|.*\n)*/m, alertTable)],
+  [PAGE, read(PAGE).replace(/^\| alert \|.*\n(\|.*\n)*/m, alertTable)],
 ])
 for (const dashboard of DASHBOARDS) {
   const model = grafanaModel(dashboard)

@@ -1,4 +1,4 @@
-/** The alerts. The chart, the kustomize flavours and the table in docs/guide/monitoring.md are made from them. */
+/** The alerts. The chart, the kustomize flavours and the table in docs/reference/alerts.md are made from them. */
 import {
   certificateSecondsLeft,
   contestedAddresses,

@@ -21,7 +21,7 @@ function tableOf(annotations: readonly Annotation[]): string {
     marked(`${subdomain}metallb.io/${name}`),
     type ? `${on} (${type})` : on,
     typeof value === 'string' ? value : value.join(' to '),
-    guide ? `${help} [Guide](../guide/${guide})` : help,
+    guide ? `${help} [Guide](../${guide})` : help,
   ])
   return table(['key', 'on', 'value', 'meaning'], rows)
 }

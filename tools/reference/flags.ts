@@ -17,7 +17,7 @@ export function flagsPage(): string[] {
       `${ADDED} For the command line tool, see \`metallbctl COMMAND --help\`.`,
     '## Controller and speaker',
     tableOf(commonFlags, marked),
-    'The variable `METALLB_BGP_TYPE` selects the [BGP mode](../guide/bgp.md#modes).',
+    'The variable `METALLB_BGP_TYPE` selects the [BGP mode](../reference/bgp.md#modes).',
     '## Controller',
     tableOf(own(controllerFlags), marked),
     '## Speaker',

@@ -1,5 +1,5 @@
 /**
- * `npm run release`: docs/guide/release.md says what it makes. It writes to the given registry and folder, and nowhere
+ * `npm run release`: docs/release.md says what it makes. It writes to the given registry and folder, and nowhere
  * else.
  */
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -11,7 +11,7 @@ if (status !== 0) fail('npm could not list the versions of Node.js, so it is not
 const versions: string[] = [JSON.parse(stdout)].flat()
 const newest = versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1)
 if (newest !== pinned)
-  fail(`the images have Node.js ${pinned}, but ${newest} exists: docs/guide/release.md says how to update`)
+  fail(`the images have Node.js ${pinned}, but ${newest} exists: docs/release.md says how to update`)
 console.log(`Node.js ${pinned} is the newest of its major version.`)
 
 function fail(message: string): never {

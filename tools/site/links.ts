@@ -23,7 +23,7 @@ export function linkedFiles(page: string): string[] {
   })
 }
 
-function anchorsOf(page: string): string[] {
+export function anchorsOf(page: string): string[] {
   const prose = readFileSync(page, 'utf8').replace(/^```.*?^```/gms, '')
   return (prose.match(/(?<=^#+ ).*/gm) ?? []).map(heading => `#${anchorOf(heading)}`)
 }

@@ -19,7 +19,7 @@ highAvailability: false
 addresses: []
 
 # Pools, advertisements and peers by their names, each with spec, and optionally labels and annotations. See
-# docs/guide/helm-configuration.md. Not in upstream's chart.
+# docs/guide/gitops.md. Not in upstream's chart.
 configuration:
   ipAddressPools: {}
   l2Advertisements: {}
@@ -438,23 +438,23 @@ returnPath:
   # The node agent's requests and limits.
   resources: {}
 
-# The node agent keeps open TCP connections when their address moves. For the limits, see docs/guide/keep-connections.md. Not in
-# upstream's chart.
+# The node agent keeps open TCP connections when their address moves. Its probes can shut a protected switch port: see
+# docs/guide/requirements.md. Not in upstream's chart.
 keepConnections:
   # Set true or false. If empty, it follows highAvailability.
   enabled:
   # The UDP port on which the nodes of a link must reach each other.
   port: 7948
 
-# The node agent sends no new connection for a load balancer address to the Pods of a dead node. See docs/guide/dead-nodes.md. Not
-# in upstream's chart.
+# The node agent sends no new connection for a load balancer address to the Pods of a dead node. See
+# docs/guide/high-availability.md. Not in upstream's chart.
 avoidDeadNodes:
   # Set true or false. If empty, it follows highAvailability.
   enabled:
   # The UDP port on loopback by which the speaker informs the agent.
   port: 7949
 
-# The node agent answers ping for load balancer addresses, and refuses unused ports. See docs/guide/ping.md. Not in upstream's
+# The node agent answers ping for load balancer addresses, and refuses unused ports. See docs/guide/layer2.md. Not in upstream's
 # chart.
 ping:
   # Turns it on. It is not part of highAvailability.

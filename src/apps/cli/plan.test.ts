@@ -1,33 +1,27 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { programFile } from '../../lab/programs.ts'
 
 const MAIN = programFile('metallbctl')
-const GUIDE = join(import.meta.dirname, '../../../docs/guide/plan.md')
+const EXAMPLE = 'test/golden/plan'
 
 function plan(args: readonly string[], input = '') {
   const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, 'plan', ...args], { encoding: 'utf8', input })
   return { status, stdout, stderr }
 }
 
-test('the example of the guide has the output that the guide shows', t => {
-  const dir = mkdtempSync(join(tmpdir(), 'plan-'))
-  t.after(() => rmSync(dir, { recursive: true }))
-  const blocks = [...readFileSync(GUIDE, 'utf8').matchAll(/```(yaml|json)\n([\s\S]*?)```/g)].map(([, , text]) => text!)
-  const [cluster, change, expected] = blocks as [string, string, string]
-  writeFileSync(join(dir, 'cluster.yaml'), cluster)
-  writeFileSync(join(dir, 'change.yaml'), change)
-  const files = ['-f', join(dir, 'cluster.yaml'), '--with', join(dir, 'change.yaml')]
+test('a changed pool moves a Service, in JSON and as the guide shows', () => {
+  const files = ['-f', `${EXAMPLE}/cluster.yaml`, '--with', `${EXAMPLE}/change.yaml`]
   const { status, stdout } = plan([...files, '-o', 'json'])
   assert.equal(status, 0)
-  assert.deepEqual(JSON.parse(stdout), JSON.parse(expected))
+  assert.deepEqual(JSON.parse(stdout), JSON.parse(readFileSync(`${EXAMPLE}/plan.json`, 'utf8')))
   const text = plan(files).stdout
   assert.match(text, /Service default\/web: 192\.0\.2\.11 from pool lan/)
-  assert.match(text, /default\/web +moves +layer2 +192\.0\.2\.10@node1 -> 192\.0\.2\.11@node1/)
+  const [, shown] = /```text\n(.*?)```/s.exec(readFileSync('docs/guide/check-a-change.md', 'utf8'))!
+  assert.equal(text.slice(text.indexOf('Changes')), shown)
 })
 
 test('the exit code tells the kind of error', () => {

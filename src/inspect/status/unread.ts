@@ -15,7 +15,7 @@ const NEEDED: Readonly<Record<PartId, readonly string[]>> = {
   services: ['services'],
 }
 
-export const PERMISSIONS_HINT = 'docs/guide/status.md lists the permissions'
+export const PERMISSIONS_HINT = 'docs/reference/metallbctl.md lists the permissions'
 
 /** Whether all was read that a line of the summary is made from. */
 export function isKnown(part: PartId, { cluster, selection }: Observed): boolean {

@@ -1,4 +1,4 @@
-/** The resolved configuration as a JSON value (docs/guide/validate.md). */
+/** The resolved configuration as a JSON value (docs/reference/metallbctl.md#validate). */
 import {
   type Config,
   type ConfiguredPeer,

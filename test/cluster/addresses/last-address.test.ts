@@ -102,7 +102,7 @@ describe('Services of 0.1.0', needs(releaseAt('cf5a8bad')), () => {
   })
 
   test("get their addresses again from the guide's backup", async () => {
-    const [backup, restore] = commandsOf('docs/guide/pools.md', 'Backup and restore')
+    const [backup, restore] = commandsOf('docs/guide/upgrading.md', 'Back up and restore Services')
     await shell(`cd ${dir}\n${backup}`)
     await remove(...Object.keys(FIRST))
     await shell(`cd ${dir}\n${restore}`)

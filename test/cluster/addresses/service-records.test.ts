@@ -121,7 +121,7 @@ describe("the controller's records", needs(RELEASE), () => {
     }))
 
   test("the guide's kubectl command spreads the addresses", async () => {
-    await shell(commandsOf('docs/guide/high-availability.md', 'No fail-back').at(-1)!)
+    await shell(commandsOf('docs/guide/maintenance.md', 'Spread the addresses').at(-1)!)
     await areSpread()
     await areAllCopied()
     await swapOwners()
@@ -196,7 +196,7 @@ describe("the controller's records", needs(RELEASE), () => {
   test("without copies, the guide's backup still has the addresses", async () => {
     await addFlag('--service-annotations=false')
     await haveOnlyPoolAnnotation()
-    const [backup, restore] = commandsOf('docs/guide/pools.md', 'Backup and restore')
+    const [backup, restore] = commandsOf('docs/guide/upgrading.md', 'Back up and restore Services')
     const [first, ...others] = SERVICES
     await kubectl('delete', '--namespace=default', 'services', first!) // frees the lowest address
     await shell(`cd ${dir}\n${backup}`)

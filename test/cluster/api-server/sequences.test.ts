@@ -66,7 +66,7 @@ test('a pool is split', async () => {
 test('two advertisements get another local preference', async () => {
   const changed = advertisements(180, 'lan, apps')
   await assert.rejects(apply(changed), /2\. delete second; .*2\. delete first; /s)
-  await follow('docs/guide/bgp.md', 'Changing two advertisements together', { 'advertisements.yaml': changed })
+  await follow('docs/reference/bgp.md', 'Changing two advertisements together', { 'advertisements.yaml': changed })
   await hasAllRoutes(180)
 })
 

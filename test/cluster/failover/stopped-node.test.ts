@@ -1,4 +1,4 @@
-/** Clients leave a node whose kernel still answers ARP and NDP, within the bounds of docs/guide/guarantees.md. */
+/** Clients leave a node whose kernel still answers ARP and NDP, within the bounds of docs/reference/guarantees.md. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -51,7 +51,7 @@ export async function releaseValues() {
 }
 
 export async function removeAsGuideSays(): Promise<void> {
-  const scripts = commandsOf('docs/guide/install.md', 'Remove, and install again')
+  const scripts = commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')
   await shell(scripts.find(script => script.includes('helm uninstall'))!)
   await until(async () => (await globalObjects()).length === 0, 'all objects of MetalLB to go')
 }

@@ -28,7 +28,8 @@ const METRICS_PORT = 9120
 const HEALTH_PORT = 17472
 
 async function applyKustomizationOfGuide(): Promise<void> {
-  const [, text] = /## Network policies\n.*?```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/install.md', 'utf8'))!
+  const page = readFileSync('docs/reference/installation.md', 'utf8')
+  const [, text] = /## Network policies\n.*?```yaml\n(.*?)```/s.exec(page)!
   const folder = mkdtempSync(join(dir, 'policies-'))
   cpSync('deploy/networkpolicies', join(folder, 'deploy/networkpolicies'), { recursive: true })
   writeFileSync(join(folder, 'kustomization.yaml'), text!)

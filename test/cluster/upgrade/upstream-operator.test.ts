@@ -32,7 +32,7 @@ import { serveByBgp } from '../shared/modes.ts'
 import { keepsRoute } from '../shared/route-watch.ts'
 import { allows } from './network-policies.ts'
 
-const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/guide/operator.md', "Replace upstream's operator")
+const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/reference/installation.md', "Replace upstream's operator")
 
 const namesOf = async (kinds: string) =>
   (await kubectl('get', kinds, '-o', 'jsonpath={.items[*].metadata.name}')).split(' ')

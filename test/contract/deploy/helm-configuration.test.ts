@@ -14,7 +14,7 @@ const SMALL = { crds: { enabled: false }, frrk8s: { enabled: false } }
 const addresses = ['192.0.2.0/24']
 
 test("the guide's values give valid objects of every kind", { skip }, async () => {
-  const [, values] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/helm-configuration.md', 'utf8'))!
+  const [, values] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/gitops.md', 'utf8'))!
   const objects = await render({ ...SMALL, ...parse(values!) })
   const secret = objects.find(({ metadata }) => metadata.name === 'metallb-helm-configuration') as SecretResource
   const wanted = JSON.parse(atob(secret.data!.objects!))

@@ -22,7 +22,7 @@ describe('values and the rendered chart', { skip: helmMissing(), concurrency: 2 
   const addresses = ['192.0.2.0/28']
 
   test('both give the same objects and the same verdict', async () => {
-    const [, guide] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/helm-configuration.md', 'utf8'))!
+    const [, guide] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/gitops.md', 'utf8'))!
     const configuration = {
       l2Advertisements: { all: { labels: { rack: 1 }, annotations: { checked: true, site: 'Zürich' } } },
       bgpPeers: { router: { spec: { passwordSecret: { name: 'elsewhere' } } } },

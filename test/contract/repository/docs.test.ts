@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
 import { programFile } from '../../../src/lab/programs.ts'
-import { linkedFiles } from '../../../tools/site/links.ts'
+import { anchorsOf, linkedFiles } from '../../../tools/site/links.ts'
 import { filesOfSite } from '../../../tools/site/pages.ts'
 import { sidebarOf } from '../../../tools/site/sidebar.ts'
 
@@ -16,7 +16,7 @@ const METALLBCTL = programFile('metallbctl')
 const directory = mkdtempSync(join(tmpdir(), 'docs-'))
 after(() => rmSync(directory, { recursive: true }))
 
-for (const [guide, count] of Object.entries({ 'first-steps': 3, troubleshooting: 1 })) {
+for (const [guide, count] of Object.entries({ 'first-steps': 1, 'check-a-change': 1, troubleshooting: 1 })) {
   const page = readFileSync(`docs/guide/${guide}.md`, 'utf8')
   const folder = join(directory, guide)
   mkdirSync(folder)
@@ -37,7 +37,7 @@ test('the Services of first-steps.md get the addresses that it says', () => {
   const services: { name: string; addresses: string[] }[] = JSON.parse(stdout).services
   assert.deepEqual(
     services.map(({ name, addresses }) => `${name} ${addresses}`),
-    ['dns 192.0.2.250', 'shop 203.0.113.8', 'web 192.0.2.200'],
+    ['dns 192.0.2.10', 'shop 192.0.2.8', 'web 192.0.2.200'],
   )
 })
 
@@ -57,8 +57,7 @@ test('the npm scripts named in pages exist', () => {
   for (const [line, script] of used) assert.ok(Object.hasOwn(scripts, script!), line)
 })
 
-test('`kubectl apply -k deploy`, as in the installation guide, applies every manifest', () => {
-  assert.match(readFileSync('docs/guide/install.md', 'utf8'), /kubectl apply -k deploy\s/)
+test('`kubectl apply -k deploy` applies every manifest', () => {
   const listed = (folder: string) =>
     readFileSync(`deploy/${folder}/kustomization.yaml`, 'utf8').match(/(?<=^ {2}- ).*/gm)
   assert.deepEqual(listed('.'), ['native'])
@@ -72,6 +71,20 @@ test('`kubectl apply -k deploy`, as in the installation guide, applies every man
 test('links lead to files and headings that exist', () => {
   const links = [...PAGES, ...globSync('{src,test}/**/README.md')].flatMap(linkedFiles)
   assert.ok(links.length > 500)
+})
+
+test('the pages and headings that programs and manifests name exist', () => {
+  const sources = globSync(['{src,tools}/**/*.ts', 'deploy/**/*.{yaml,txt,tpl}'], { exclude: ['**/node_modules'] })
+  const named = sources.flatMap(file => [...readFileSync(file, 'utf8').matchAll(/(docs\/[\w/-]+\.md)(#[\w-]+)?/g)])
+  assert.ok(named.length > 30)
+  for (const [link, page, anchor] of named)
+    assert.ok(existsSync(page!) && (anchor === undefined || anchorsOf(page!).includes(anchor)), link)
+})
+
+test('the manual stays short enough to be read in an evening', () => {
+  const wordsIn = (pages: string) => globSync(pages).flatMap(page => readFileSync(page, 'utf8').match(/\S+/g)!).length
+  assert.ok(wordsIn('docs/{concepts,guide}/*.md') <= 24_000, 'the guides and concepts have more than 24,000 words')
+  assert.ok(wordsIn('docs/**/*.md') <= 60_000, 'docs has more than 60,000 words')
 })
 
 test('a link to a missing file or heading is an error', () => {

@@ -68,8 +68,8 @@ const BLOCKS = globSync(['*.md', '{docs,examples}/**/*.md']).flatMap(page =>
 
 /** These show an invalid configuration on purpose. */
 const INVALID = /autoAsign|no-such-alias/
-/** A page may show a pool, its advertisement and its Service in separate blocks. */
-const INCOMPLETE = /^warning: .*(announces this pool|there is no IPAddressPool|is in no pool)/
+/** A page may show a pool, its advertisement, its peer and its Service in separate blocks. */
+const INCOMPLETE = /^warning: .*(announces this pool|there is no (IPAddressPool|BGPPeer)|is in no pool)/
 
 test("the manual's MetalLB objects are valid", () => {
   const blocks = BLOCKS.filter(({ text }) => text.includes('apiVersion: metallb.io/') && !INVALID.test(text))
@@ -85,7 +85,7 @@ test("the manual's MetalLB objects are valid", () => {
 
 test('the manual quotes the files of examples/ as they are', () => {
   const quotes = BLOCKS.filter(({ file }) => file?.startsWith('examples/'))
-  assert.ok(quotes.length > 20)
+  assert.ok(quotes.length > 10)
   for (const { page, file, text } of quotes) assert.equal(text, read(file!), `${page} differs from ${file}`)
 })
 

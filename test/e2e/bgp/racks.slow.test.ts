@@ -1,4 +1,4 @@
-/** One BGPPeer for all racks (docs/guide/racks.md), with routers that run FRR. */
+/** One BGPPeer for all racks (docs/guide/bgp.md), with routers that run FRR. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, type TestContext, test } from 'node:test'
@@ -20,7 +20,8 @@ const skip = whyNoLab() ?? whyNoFrr() ?? false
 const NAMESPACE = 'metallb-system'
 const ADDRESS = '203.0.113.7'
 const DETECTION_MS = 3 * BFD_MS
-const [, GUIDE = ''] = /```yaml\n([\s\S]*?)```/.exec(readFileSync('docs/guide/racks.md', 'utf8')) ?? []
+const [, GUIDE = ''] =
+  /## One BGPPeer for all racks\n.*?```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/bgp.md', 'utf8')) ?? []
 const CONFIGURATION = [
   `${GUIDE.replaceAll('Interval: 300', `Interval: ${BFD_MS}`)}---`,
   poolYaml('routed', `${ADDRESS}/32`),

@@ -54,7 +54,7 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
   })
 
   test('the ClusterRole of the guide gives the same answers as an admin, and a note about the speakers', async () => {
-    await lab.apply(/```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/status.md', 'utf8'))![1]!)
+    await lab.apply(/```yaml\n(.*?)```/s.exec(readFileSync('docs/reference/metallbctl.md', 'utf8'))![1]!)
     const reader = await account('reader')
     assert.equal((await ctl('status', reader)).code, 2)
     await kubectl('create clusterrolebinding reader --clusterrole metallb-status --serviceaccount default:reader')

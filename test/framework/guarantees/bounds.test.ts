@@ -8,7 +8,7 @@ import { boundMs } from './bounds.ts'
 const BOUNDS = 'test/framework/guarantees/bounds.md'
 const QUOTE = /\[([\d.]+) s\]\[([\w-]+)\]/g
 
-const guide = readFileSync('docs/guide/guarantees.md', 'utf8')
+const guide = readFileSync('docs/reference/guarantees.md', 'utf8')
 const quotes = [...guide.matchAll(QUOTE)]
 
 test("the guide's bounds are those of the checker", () => {

@@ -1,4 +1,4 @@
-/** Prints a verdict as text and as JSON (docs/guide/validate.md). */
+/** Prints a verdict as text and as JSON (docs/reference/metallbctl.md#validate). */
 
 import { style } from '../../../adapters/system/terminal.ts'
 import { type Config, formatProblem } from '../../../core/config/index.ts'

@@ -198,7 +198,10 @@ export const INSTALLATION = defineProblems([
     sparesTraffic: true,
     cluster: ({ cluster }) =>
       nodeAgentsOf(cluster).problems.map(({ node, message }) =>
-        warn(message, { node, fix: 'remove that cause, or turn the feature off; docs/guide/node-agent.md says how' }),
+        warn(message, {
+          node,
+          fix: 'remove that cause, or turn the feature off; docs/reference/node-agent.md says how',
+        }),
       ),
   },
   {
