@@ -32,17 +32,17 @@ test('each kind of Service has a row, unless all have the same figures', () => {
 
 function chartedSeconds(result: EventResult, service: string): number[] {
   const page = COMPARED_CLUSTERS.map(cluster => sectionOf(cluster, [result], '1.2.3')).join('\n\n')
-  const { version, figures } = readRow(page, { ...result, service })
+  const { version, upstream, ours } = readRow(page, { ...result, service })
   assert.equal(version, '1.2.3')
-  return figures.map(({ seconds }) => seconds)
+  return [upstream.seconds, ours.seconds]
 }
 
 test('the chart reads the printed tables', () => {
   const alike = { ...WHERE, phases: [phaseOf('event', SERVICES, () => 500)] }
   const ingress = { ...WHERE, cluster: 'behind-ingress', phases: [phaseOf('event', INGRESS_SERVICES, () => 2000)] }
-  assert.deepEqual(chartedSeconds(HANG, 'layer 2, Cluster'), [0.3, 0.4, 0.5])
-  assert.deepEqual(chartedSeconds(alike, 'BGP, Local'), [0.5, 0.5, 0.5])
-  assert.deepEqual(chartedSeconds(ingress, 'ingress'), [2, 2, 2])
+  assert.deepEqual(chartedSeconds(HANG, 'layer 2, Cluster'), [0.3, 0.5])
+  assert.deepEqual(chartedSeconds(alike, 'BGP, Local'), [0.5, 0.5])
+  assert.deepEqual(chartedSeconds(ingress, 'ingress'), [2, 2])
 })
 
 test('the chart takes no figure from the repair, or from an event that was not measured', () => {
