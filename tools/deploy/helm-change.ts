@@ -60,11 +60,21 @@ export async function helmChange(situation: Situation): Promise<Change> {
       ...warningsOf(decision).map(warning),
       ...availability.findings,
     ],
-    undo: isSwitch ? [cluster.lineOf('helm', ['rollback', cluster.release, String(installed.revision)])] : [],
+    undo: isSwitch ? [await rollbackLine(cluster, installed)] : [],
     highAvailabilityArgs: availability.laterArgs,
     commandLine: images => cluster.lineOf('helm', upgradeArgs(cluster, argsWith(images))),
     apply: async images => notesIn(await cluster.helm(upgradeArgs(cluster, argsWith(images)))),
   }
+}
+
+/**
+ * Until 0.14, upstream's chart has a placeholder in a CRD's caBundle, which the controller overwrites. Helm 4 stops at
+ * that conflict if it applies the release on the server, and otherwise refuses the flag that overrides it.
+ */
+async function rollbackLine(cluster: Cluster, { revision }: Installed): Promise<string> {
+  const { applyMethod } = JSON.parse(await cluster.helm(['get', 'metadata', cluster.release, '--output=json']))
+  const flags = applyMethod === 'ssa' ? ['--force-conflicts'] : []
+  return cluster.lineOf('helm', ['rollback', cluster.release, String(revision), ...flags])
 }
 
 function* checkRelease(cluster: Cluster, installed: Installed | undefined): Iterable<Finding> {
