@@ -55,11 +55,16 @@ export async function releaseAt(
   valuesOf: (revision: number) => Promise<Values>,
 ): Promise<Omit<Installed, 'revision'>> {
   const values = await valuesOf(current.revision)
-  if (values.controller?.image?.repository) return { values, images: deployedImages(values) }
+  if (values.controller?.image?.repository) return { values, images: imagesOfOwnRun(values) }
   for (const { revision, chart } of history.toReversed()) {
-    const images = deployedImages(await valuesOf(revision))
+    const images = imagesOfOwnRun(await valuesOf(revision))
     const isOurChart = [chart, `metallb-${VERSION}`].includes(current.chart)
     if (images && isOurChart) return { values, images, droppedRevision: revision }
   }
   return { values, images: undefined }
+}
+
+/** Every run gives highAvailability a value. A user who has only put our images into upstream's chart has none. */
+function imagesOfOwnRun(values: Values): DeployedImages | undefined {
+  return values.highAvailability === undefined ? undefined : deployedImages(values)
 }

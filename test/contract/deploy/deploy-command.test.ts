@@ -183,7 +183,8 @@ test('short forms of addresses are written out', () => {
 
 test('a release stays its own without its values, but not with other images or another chart', async () => {
   const tag = '0.3.0-deploy.0123abc'
-  const own = { controller: { image: { repository: 'example.com/controller', tag } } }
+  const onlyImages = { controller: { image: { repository: 'example.com/controller', tag } } }
+  const own = { ...onlyImages, highAvailability: true }
   const after = (values: Values, chart = 'metallb-0.3.0') => {
     const current = { revision: 2, status: 'deployed', chart }
     const history = [{ revision: 1, status: 'superseded', chart: 'metallb-0.3.0' }, current]
@@ -193,6 +194,7 @@ test('a release stays its own without its values, but not with other images or a
   assert.deepEqual(await after(own), { values: own, images })
   assert.deepEqual(await after({}), { values: {}, images, droppedRevision: 1 })
   assert.equal((await after({ controller: { image: { repository: 'example.org/mine' } } })).images, undefined)
+  assert.equal((await after(onlyImages, 'metallb-0.15.2')).images, undefined)
   assert.equal((await after({}, 'metallb-0.15.2')).images, undefined)
 })
 
