@@ -1,14 +1,21 @@
 /** The test clusters, and the scenarios that each of them runs. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
+import { type Row, rowsOf } from './install/deploy-switch/table.ts'
 
 export interface TestCluster extends ClusterOptions {
-  /** The images that it needs beside ours. With `none` and `only-upstream`, the nodes do not get ours. */
-  readonly images?: 'frr' | 'upstream' | 'none' | 'only-upstream'
+  /** The images that it needs beside ours. With `none`, the nodes do not get ours. */
+  readonly images?: 'frr' | 'upstream' | 'none'
   readonly scenarios: readonly string[]
+  /** What the scenario `deploy-switch` runs. The nodes get the images of these rows. */
+  readonly rows?: readonly Row[]
 }
 
 /** The oldest Kubernetes that we test. kube-proxy's nftables mode is still alpha there. */
 const OLDEST = { kubernetes: '1.30', proxy: 'iptables' } as const
+
+function switchCluster(name: Row['cluster']): TestCluster {
+  return { name, nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['deploy-switch'], rows: rowsOf(name) }
+}
 
 export const CLUSTERS: readonly TestCluster[] = [
   {
@@ -40,7 +47,9 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['deploy-kubeconfig', 'deploy-registry'],
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
-  { name: 'deploy-switch', nodes: 2, proxy: 'nftables', images: 'only-upstream', scenarios: ['deploy-switch'] },
+  switchCluster('deploy-switch'),
+  switchCluster('switch-charts'),
+  switchCluster('switch-manifests'),
   { name: 'deploy-off', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy-node-off'] },
   { name: 'second-day', nodes: 1, proxy: 'nftables', scenarios: ['second-day'] },
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },

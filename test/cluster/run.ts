@@ -2,7 +2,7 @@
  * Builds the images, and runs the scenarios of one cluster after those of another. One busy cluster fills two cores.
  * Beside a second one its Pods stall, and requests fail through no fault of the product.
  *
- *   node test/cluster/run.ts [--keep] [--prefix TEXT] [--all | --cluster NAME | SCENARIO …]
+ *   node test/cluster/run.ts [--keep] [--prefix TEXT] [--all | --cluster NAME | --row NAME | SCENARIO …]
  *   node test/cluster/run.ts --remove [--prefix TEXT]
  *
  * The names of clusters count for the whole machine. A prefix lets several checkouts run them at the same time.
@@ -21,16 +21,12 @@ import {
   upstreamArchive,
 } from '../framework/kubernetes/setup/images.ts'
 import { publishReleases } from '../framework/kubernetes/setup/published.ts'
-import {
-  LAST_RELEASE,
-  NEWEST_UPSTREAM,
-  RELEASES,
-  type Release,
-  releaseAt,
-} from '../framework/kubernetes/setup/releases.ts'
+import { LAST_RELEASE, RELEASES, type Release, releaseAt } from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
+import { needsUpstream } from '../framework/upstream-files.ts'
 import { CLUSTERS, type TestCluster } from './clusters.ts'
+import { nameOf, ROWS, type Row } from './install/deploy-switch/table.ts'
 
 /** Each earlier release takes a build of its own, so only these scenarios get their images. */
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
@@ -47,6 +43,7 @@ const { values, positionals: wanted } = parseArgs({
   options: {
     all: { type: 'boolean' },
     cluster: { type: 'string' },
+    row: { type: 'string' },
     keep: { type: 'boolean' },
     remove: { type: 'boolean' },
     prefix: { type: 'string', default: '' },
@@ -65,6 +62,7 @@ if (values.cluster !== undefined)
     values.cluster,
     CLUSTERS.map(({ name }) => name),
   )
+if (values.row !== undefined) requireKnown('row', values.row, ROWS.map(nameOf))
 const clusters = candidates()
   .map(cluster => ({
     ...cluster,
@@ -87,22 +85,33 @@ function requireKnown(kind: string, name: string, known: readonly string[]): voi
 }
 
 function candidates(): readonly TestCluster[] {
+  const row = ROWS.find(one => nameOf(one) === values.row)
+  if (row) return CLUSTERS.filter(({ name }) => name === row.cluster).map(cluster => ({ ...cluster, rows: [row] }))
   if (values.cluster === undefined && (values.all || values.remove || wanted.length > 0)) return CLUSTERS
   return CLUSTERS.filter(({ name }) => name === (values.cluster ?? 'main'))
 }
 
 /** Returns the archives that the nodes import. */
-async function buildImages({ name, images, scenarios }: TestCluster): Promise<string[]> {
+async function buildImages({ name, images, scenarios, rows = [] }: TestCluster): Promise<string[]> {
   console.log(`metallb: building the images for the cluster '${name}'`)
   const archives = [await metallbArchive(scenarios.flatMap(scenario => RELEASES_OF[scenario] ?? []))]
-  if (images === 'none' || images === 'only-upstream') {
+  if (images === 'none') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.
     if (!(await areImagesCurrent([OWN]))) throw new Error(`the cluster '${name}' needs a checkout without changes`)
-    return [await busyboxArchive(), ...(images === 'none' ? [] : [await upstreamArchive([NEWEST_UPSTREAM])])]
+    return [await busyboxArchive(), ...(await archivesOf(rows))]
   }
   if (images === 'frr') archives.push(await frrArchive())
-  if (images === 'upstream') archives.push(await upstreamArchive())
+  if (images === 'upstream' && !needsUpstream().skip) archives.push(await upstreamArchive())
   if (scenarios.includes('registry')) await publishReleases()
+  return archives
+}
+
+/** Nothing is compiled for rows that will be skipped. */
+async function archivesOf(rows: readonly Row[]): Promise<string[]> {
+  if (rows.length === 0 || needsUpstream().skip) return []
+  const versions = [...new Set(rows.map(({ version }) => version))]
+  const archives = [await upstreamArchive(versions)]
+  if (rows.some(({ mode }) => mode !== 'native')) archives.push(await frrArchive(versions))
   return archives
 }
 

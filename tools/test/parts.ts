@@ -94,6 +94,8 @@ const TABLE: readonly Row[] = [
   ['cluster/values', 'weekly', 4.8, 'cluster --cluster values'],
   ['cluster/versions', 'weekly', 12, 'cluster --cluster versions'],
   ['cluster/second-day', 'weekly', 12.5, 'cluster --cluster second-day'],
+  ['cluster/switch-charts', 'weekly', undefined, 'cluster --cluster switch-charts'],
+  ['cluster/switch-manifests', 'weekly', undefined, 'cluster --cluster switch-manifests'],
   ['cluster/upstream', 'weekly', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'weekly', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'weekly', 2.9, 'cluster --cluster rollout'],

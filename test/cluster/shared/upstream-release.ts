@@ -9,13 +9,24 @@ export function withOurImages(text: string): string {
   return text.replaceAll(/image: \S+\/(controller|speaker):\S+/g, 'image: metallb-ts/$1:upstream')
 }
 
+/** Makes a rendered file take the two images from the values, as upstream's chart does. */
+export function withImagesFromValues(text: string): string {
+  const image = '{{ .Values.$1.image.repository }}:{{ .Values.$1.image.tag | default "$2" }}'
+  return text.replaceAll(/quay\.io\/metallb\/(controller|speaker):(v[\d.]+)/g, image)
+}
+
 /** Writes a chart with the objects and default values of that version of upstream's chart, and returns its folder. */
-export function writeUpstreamChart(folder: string, version: string, change = (text: string) => text): string {
+export function writeUpstreamChart(
+  folder: string,
+  version: string,
+  change = (text: string) => text,
+  file: 'chart-rendered.yaml' | 'chart-native-rendered.yaml' = 'chart-rendered.yaml',
+): string {
   mkdirSync(join(folder, 'templates'), { recursive: true })
   const chart = { apiVersion: 'v2', name: 'metallb', version, appVersion: `v${version}` }
   writeFileSync(join(folder, 'Chart.yaml'), JSON.stringify(chart))
   writeFileSync(join(folder, 'values.yaml'), readUpstream('chart-values.yaml', version))
-  writeFileSync(join(folder, 'templates/objects.yaml'), change(readUpstream('chart-rendered.yaml', version)))
+  writeFileSync(join(folder, 'templates/objects.yaml'), change(readUpstream(file, version)))
   return folder
 }
 

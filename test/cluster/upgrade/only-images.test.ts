@@ -15,12 +15,12 @@ import { commandsOf, startRouter } from '../../framework/kubernetes/installation
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { Load } from '../../framework/traffic/load.ts'
-import { readUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 import { serviceYaml } from '../../framework/workloads/index.ts'
 import { withOurImages } from '../shared/upstream-release.ts'
 
 const ROUTED = '203.0.113.1'
-const GRANT = commandsOf('docs/guide/install.md', 'Replace only the images')[0]!.trim()
+const GRANT = commandsOf('docs/guide/switch.md', 'Replace only the images')[0]!.trim()
 const COMMANDS = ['status', 'diagnose service default/web', 'diagnose service default/routed', 'diagnose node node1']
 const OLD_LEASE = `
 apiVersion: coordination.k8s.io/v1
@@ -35,7 +35,7 @@ async function outputOf(command: string, exitCode: number): Promise<string> {
   return stdout.replace(/\s+/g, ' ')
 }
 
-describe("upstream's manifest with our images", () => {
+describe("upstream's manifest with our images", needsUpstream(), () => {
   let frr: Frr
 
   before(async () => {

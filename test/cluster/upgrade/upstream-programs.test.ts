@@ -1,15 +1,25 @@
 /** From upstream's own speaker and controller to ours and back, node by node. */
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { services } from '../../../src/api/index.ts'
-import { emptyCluster, kube, kubectl, metallbctl, plan, reach, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import {
+  dir,
+  emptyCluster,
+  kube,
+  kubectl,
+  metallbctl,
+  plan,
+  reach,
+  rolledOut,
+} from '../../framework/kubernetes/cluster.ts'
 import { applyOnDelete, imagesOf, restartSpeaker } from '../../framework/kubernetes/installation.ts'
 import { OwnerWatch, REQUEST_INTERVAL_MS } from '../../framework/kubernetes/owner-watch.ts'
 import { UPSTREAM_VERSIONS } from '../../framework/kubernetes/setup/releases.ts'
-import { upstreamFolder } from '../../framework/programs.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
+import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 
 /**
  * Upstream's speakers take part in no handover, so the former and the next owner both answer for up to a second while a
@@ -19,15 +29,17 @@ const MAX_OVERLAP_MS = 3000
 /** Longer than memberlist takes to drop a member that it has joined by TCP and cannot probe. */
 const QUIET_MS = 8000
 
-for (const version of UPSTREAM_VERSIONS) describe(`upstream ${version} and this release`, () => tests(version))
+for (const version of UPSTREAM_VERSIONS)
+  describe(`upstream ${version} and this release`, needsUpstream(), () => tests(version))
 
 function tests(version: string): void {
-  const manifest = join(upstreamFolder(version), 'metallb-native.yaml')
+  const manifest = join(dir, `upstream-${version}.yaml`)
   let load: Load
   let assigned: string[]
 
   before(async () => {
     await emptyCluster()
+    writeFileSync(manifest, readUpstream('metallb-native.yaml', version))
     await kubectl('apply', '-f', manifest)
     await rolledOut()
     load = await Load.start()

@@ -1,5 +1,5 @@
 /** Builds the images of the scenarios, as archives that containerd imports. */
-import { cpSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { NODE_FLAGS } from '../../../../src/adapters/system/node-flags.ts'
 import { must } from '../../../../src/lab/index.ts'
@@ -7,7 +7,7 @@ import { areImagesCurrent } from '../../../../tools/image/built.ts'
 import { VERSION } from '../../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../deploy/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, FRR_K8S_RELOADER, upstreamFolder } from '../../programs.ts'
-import { hasUpstreamOperator, INSTALLED_BY_OPERATOR, readUpstreamOperator } from '../../upstream-files.ts'
+import { hasUpstreamOperator, INSTALLED_BY_OPERATOR, readUpstream, readUpstreamOperator } from '../../upstream-files.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
 import { buildRelease, type Release, UPSTREAM_VERSIONS } from './releases.ts'
 
@@ -82,12 +82,12 @@ async function addBusybox(layout: string): Promise<void> {
   await addImage(layout, root, [BUSYBOX_IMAGE], ['/bin/sh', '-c', 'trap exit TERM; sleep 2147483647 & wait'])
 }
 
-/** Images of Debian's FRR and of frr-k8s, under the names that deploy/ and upstream's operator have for them. */
-export async function frrArchive(): Promise<string> {
+/** Images of Debian's FRR and of frr-k8s, under the names in deploy/, upstream's operator and these releases of it. */
+export async function frrArchive(versions: readonly string[] = []): Promise<string> {
   await setUp('install_frr_k8s')
   const layout = join(emptyFolder('frr'), 'layout')
   await must(['umoci', 'init', `--layout=${layout}`])
-  await addImage(layout, await frrRoot(), namesInManifests('frrouting/frr'))
+  await addImage(layout, await frrRoot(), namesInManifests('frrouting/frr', versions))
   const root = busyboxRoot('frr-k8s')
   const files = {
     'frr-k8s-controller': 'frr-k8s',
@@ -97,7 +97,7 @@ export async function frrArchive(): Promise<string> {
   }
   for (const [built, name] of Object.entries(files)) cpSync(join(FRR_K8S, built), join(root, name))
   cpSync(FRR_K8S_RELOADER, join(root, 'frr-reloader.sh'))
-  await addImage(layout, root, namesInManifests('metallb/frr-k8s'))
+  await addImage(layout, root, namesInManifests('metallb/frr-k8s', versions))
   return await archive(layout)
 }
 
@@ -110,10 +110,19 @@ export async function upstreamArchive(versions = UPSTREAM_VERSIONS): Promise<str
     for (const daemon of DAEMONS) {
       const root = emptyFolder('upstream-root')
       cpSync(join(upstreamFolder(version), daemon), join(root, daemon))
+      if (daemon === 'speaker') addFrrTools(root, version)
       await addImage(layout, root, [`quay.io/metallb/${daemon}:v${version}`], [`/${daemon}`])
     }
   }
   return await archive(layout)
+}
+
+/** In FRR mode, a speaker's Pod copies these from its image. Our reloader stands in for upstream's script. */
+function addFrrTools(root: string, version: string): void {
+  const programs = upstreamFolder(version)
+  cpSync('deploy/image/frr-reloader.sh', join(root, 'frr-reloader.sh'))
+  cpSync(join(programs, 'metrics'), join(root, 'frr-metrics'))
+  if (existsSync(join(programs, 'cp-tool'))) cpSync(join(programs, 'cp-tool'), join(root, 'cp-tool'))
 }
 
 /** Calls a function of tools/setup.sh. Those that compile Go programs take minutes the first time. */
@@ -121,9 +130,11 @@ export async function setUp(command: string): Promise<void> {
   process.stdout.write(await must(['bash', '-c', `source tools/setup.sh; ${command}`], { timeoutMs: 3_600_000 }))
 }
 
-function namesInManifests(repository: string): string[] {
+function namesInManifests(repository: string, versions: readonly string[]): string[] {
   const text = globSync('deploy/all-in-one/*.yaml').map(file => readFileSync(file, 'utf8'))
   if (hasUpstreamOperator) text.push(readUpstreamOperator(INSTALLED_BY_OPERATOR))
+  for (const version of versions)
+    text.push(readUpstream('chart-rendered.yaml', version), readUpstream('metallb-frr.yaml', version))
   return [...new Set(text.join().match(new RegExp(`(?<=image: )\\S+/${repository}:\\S+`, 'g')))]
 }
 

@@ -1,0 +1,87 @@
+/** `npm run deploy -- --switch`, and the commands that it prints. */
+import assert from 'node:assert/strict'
+import type { TestContext } from 'node:test'
+import { kubectl, shell } from '../../../framework/kubernetes/cluster.ts'
+import { deploy, mustDeploy } from '../deploy-command.ts'
+import { hasGoodStatus, runsOurs } from './pods.ts'
+import { servesNewService, underTraffic } from './traffic.ts'
+import { LOG_LEVEL, type Upstream } from './upstream.ts'
+
+interface SwitchOptions {
+  /** Further arguments of the command. */
+  readonly args?: readonly string[]
+  /** It runs between the switch and the way back, and gets the command's output. */
+  readonly meanwhile?: (output: string) => Promise<unknown>
+}
+
+export async function switchAndUndo(t: TestContext, upstream: Upstream, options: SwitchOptions = {}): Promise<void> {
+  const { args = [], meanwhile } = options
+  const before = await upstream.installed()
+  const names = await upstream.workloads('name')
+
+  let output = ''
+  await underTraffic(t, 'to ours', async () => {
+    output = await mustDeploy(t, '--switch', ...args)
+    await upstream.rolledOut()
+  })
+  await runsOurs(upstream)
+  assert.equal(await upstream.workloads('name'), names)
+  const speaker = await speakerSpec(upstream)
+  assert.match(speaker, new RegExp(`--log-level=${LOG_LEVEL}.*--failure-detection-time=4s`))
+  assert.doesNotMatch(await specsOf(upstream), /no-fail-back/)
+  assert.equal(/"METALLB_BGP_TYPE","value":"(.*?)"/.exec(speaker)?.[1] ?? 'native', upstream.row.mode)
+  await servesNewService(upstream)
+  await meanwhile?.(output)
+
+  // The command cannot know where the user's former manifests are.
+  const undo = commandsAfter('To undo the switch', output).replace(/ metallb-[\w-]+\.yaml/, ` ${upstream.filesOf()}`)
+  await underTraffic(t, 'back', async () => {
+    await shell(undo)
+    await upstream.rolledOut()
+  })
+  assert.equal(await upstream.installed(), before)
+  await servesNewService(upstream)
+}
+
+/** A second run is an upgrade, which needs no `--switch` and changes nothing. */
+export async function runAgain(t: TestContext, upstream: Upstream): Promise<void> {
+  const before = await specsOf(upstream)
+  assert.match(await mustDeploy(t), /^- upgrade /m)
+  assert.equal(await specsOf(upstream), before)
+}
+
+export async function turnOnHighAvailability(t: TestContext, upstream: Upstream, output: string): Promise<void> {
+  await underTraffic(t, 'to high availability', async () => {
+    t.diagnostic(await shell(`${commandsAfter('To turn on high availability', output)} --yes`))
+    await upstream.rolledOut()
+  })
+  const specs = await specsOf(upstream)
+  assert.match(specs, /--no-fail-back/)
+  assert.doesNotMatch(specs, /--failure-detection-time=4s/)
+  assert.match(await upstream.workloads('name'), /daemonset.*return-path/)
+  await hasGoodStatus(upstream)
+}
+
+/** Runs the command, which must stop before any change. Returns all that it has printed. */
+export async function refusalOf(...args: string[]): Promise<string> {
+  const versions = () => kubectl('get', 'deployments,daemonsets', '-A', '--output=jsonpath={..metadata.generation}')
+  const before = await versions()
+  const { code, stdout, stderr } = await deploy('--yes', ...args)
+  assert.equal(code, 1, stdout + stderr)
+  assert.match(stderr, /Nothing in the cluster was changed/)
+  assert.equal(await versions(), before)
+  return stdout + stderr
+}
+
+/** The indented lines below the line that begins with this title. */
+function commandsAfter(title: string, output: string): string {
+  const [, lines] = new RegExp(`^${title}.*((?:\\n .*)+)`, 'm').exec(output) ?? []
+  assert.ok(lines, `no commands follow "${title}" in:\n${output}`)
+  return lines
+}
+
+const specsOf = (upstream: Upstream): Promise<string> => upstream.workloads('jsonpath={.items[*].spec}')
+
+function speakerSpec(upstream: Upstream): Promise<string> {
+  return upstream.workloads('jsonpath={..containers[?(@.name=="speaker")]}')
+}

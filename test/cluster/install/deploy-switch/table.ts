@@ -1,0 +1,82 @@
+/** The installations of upstream that are switched to ours and back, and the ways by which each one is. */
+
+/** What each way does is in ways.ts. */
+export type Way =
+  | 'Flux'
+  | 'Talos'
+  | 'k0s'
+  | '--switch'
+  | '--switch, then high availability'
+  | '--switch beside a dead peer'
+  | '--switch with an old webhook'
+  | '--switch with consent to a loss'
+  | 'refusal of an existing pool'
+  | 'refusal of an invalid peer'
+  | 'refusal of an AddressPool'
+  | 'helm uninstall, then another range'
+
+export interface Row {
+  readonly version: string
+  readonly source: 'chart' | 'manifests'
+  readonly mode: 'native' | 'frr' | 'frr-k8s'
+  /** The test cluster that runs the row. */
+  readonly cluster: 'deploy-switch' | 'switch-charts' | 'switch-manifests'
+  /** They run one after another on the same installation. */
+  readonly ways: readonly Way[]
+  /** A Helm release that is not `metallb` in `metallb-system`. */
+  readonly release?: { readonly name: string; readonly namespace: string }
+}
+
+export const ROWS: readonly Row[] = [
+  { version: '0.16.2', source: 'chart', mode: 'frr-k8s', cluster: 'deploy-switch', ways: ['--switch'] },
+  { version: '0.14.9', source: 'manifests', mode: 'frr', cluster: 'deploy-switch', ways: ['Flux', '--switch'] },
+  {
+    version: '0.15.2',
+    source: 'chart',
+    mode: 'frr',
+    cluster: 'switch-charts',
+    ways: ['Flux', '--switch, then high availability'],
+  },
+  {
+    version: '0.14.9',
+    source: 'chart',
+    mode: 'frr',
+    cluster: 'switch-charts',
+    ways: ['k0s', '--switch beside a dead peer'],
+  },
+  {
+    version: '0.14.9',
+    source: 'chart',
+    mode: 'native',
+    cluster: 'switch-charts',
+    release: { name: 'lb', namespace: 'network' },
+    ways: ['Flux', 'refusal of an existing pool', '--switch', 'helm uninstall, then another range'],
+  },
+  { version: '0.13.5', source: 'chart', mode: 'native', cluster: 'switch-charts', ways: ['Flux'] },
+  {
+    version: '0.16.2',
+    source: 'manifests',
+    mode: 'native',
+    cluster: 'switch-manifests',
+    ways: ['Flux', '--switch, then high availability'],
+  },
+  {
+    version: '0.15.2',
+    source: 'manifests',
+    mode: 'native',
+    cluster: 'switch-manifests',
+    ways: ['Talos', 'refusal of an invalid peer', '--switch with consent to a loss'],
+  },
+  {
+    version: '0.13.5',
+    source: 'manifests',
+    mode: 'native',
+    cluster: 'switch-manifests',
+    ways: ['Flux', 'refusal of an AddressPool', '--switch with an old webhook'],
+  },
+]
+
+/** Such as `0.14.9-chart-frr`. */
+export const nameOf = ({ version, source, mode }: Row): string => `${version}-${source}-${mode}`
+
+export const rowsOf = (cluster: Row['cluster']): Row[] => ROWS.filter(row => row.cluster === cluster)

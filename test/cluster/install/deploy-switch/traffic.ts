@@ -1,0 +1,88 @@
+/** The Services of a row, and what their client and the router see while MetalLB is replaced. */
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { text } from 'node:stream/consumers'
+import type { TestContext } from 'node:test'
+import { SERVICE_RANGE } from '../../../../src/lab/index.ts'
+import { addressesOf, apply, kubectl, owner, plan, reach } from '../../../framework/kubernetes/cluster.ts'
+import { CONNECT_INTERVAL_MS, NewConnections } from '../../../framework/traffic/new-connections.ts'
+import { until } from '../../../framework/until.ts'
+import { bgpYaml, fromPool, layer2Yaml, peerYaml, serviceYaml, webServers } from '../../../framework/workloads/index.ts'
+import { keepsRoute } from '../../shared/route-watch.ts'
+import type { Upstream } from './upstream.ts'
+
+const ROUTED = '203.0.113.1'
+/** The label of a Service that gets no traffic, because a switch may take its address. */
+export const MAY_LOSE = 'may-lose'
+const BY_LAYER_2 = ['one', 'two', 'three']
+
+/**
+ * Upstream's speakers hand no address over, so a connection can break at the moment when its address or its route
+ * moves. An address that nobody serves until a Pod is ready would lose several seconds.
+ */
+const MAX_LOST_MS = 1000
+/** Web servers on a busy machine answer late. */
+const RESPONSE_TIMEOUT_MS = 15_000
+
+export async function serve(upstream: Upstream): Promise<void> {
+  await upstream.configure(
+    layer2Yaml('lan', SERVICE_RANGE) +
+      bgpYaml('routed', `${ROUTED}/32`, 'autoAssign: false') +
+      peerYaml('router', plan.router.address, 'password: secret'),
+  )
+  const services = BY_LAYER_2.map(name => serviceYaml(name, 'web')).join('')
+  await apply(webServers('web') + services + serviceYaml('routed', 'web', '', fromPool('routed')))
+  await kubectl('rollout', 'status', '--namespace=default', 'daemonset/web')
+}
+
+/** kubectl's arguments for the Services that must keep their addresses. */
+const KEPT = ['services', '--namespace=default', '--field-selector=spec.type=LoadBalancer', `--selector=!${MAY_LOSE}`]
+
+/** Makes the change. Fails if it changes an address, takes the route of both nodes at once, or fails the client. */
+export async function underTraffic(t: TestContext, what: string, change: () => Promise<unknown>): Promise<void> {
+  const names = (await kubectl('get', ...KEPT, '--output=jsonpath={.items[*].metadata.name}')).split(' ')
+  const before = (await Promise.all(names.map(addressesOf))).flat()
+  await areServed(before)
+  const start = Date.now()
+  const format = '--output=jsonpath={.metadata.name} {.status.loadBalancer.ingress[*].ip}{"\\n"}'
+  const watch = spawn('kubectl', ['get', ...KEPT, '--watch', format])
+  const history = text(watch.stdout)
+  const traffic = new NewConnections(before, RESPONSE_TIMEOUT_MS)
+  const lost = () => before.map(address => traffic.failures(address, start, Infinity))
+  try {
+    await keepsRoute(ROUTED, change)
+    await areServed(before)
+    const end = Date.now()
+    await until(() => traffic.knownUntil > end, 'the last connections to end')
+  } finally {
+    traffic.stop()
+    watch.kill()
+    const counts = lost().map(({ length }, index) => `${names[index]} ${length}`)
+    const seconds = Math.round((Date.now() - start) / 1000)
+    t.diagnostic(`${what}: ${seconds} s, ${traffic.opened} connections, of which failed: ${counts.join(', ')}`)
+  }
+  const seen = (await history).trim().split('\n')
+  assert.deepEqual(new Set(seen), new Set(names.map((name, index) => `${name} ${before[index]}`)))
+  for (const [index, times] of lost().entries()) {
+    const message = `connections to ${names[index]} failed ${times} ms after ${new Date(start).toISOString()}`
+    assert.ok(times.length * CONNECT_INTERVAL_MS <= MAX_LOST_MS, message)
+  }
+}
+
+/** The client remembers a node's MAC address, so only a new ARP request shows that a speaker still answers. */
+async function areServed(all: readonly string[]): Promise<void> {
+  const byLayer2 = all.filter(address => address !== ROUTED)
+  await Promise.all(byLayer2.map(address => until(() => owner(address), `a node to answer ARP for ${address}`)))
+  await Promise.all(all.map(address => reach(address)))
+}
+
+/** Shows that the webhook and the controller work, and that the speakers follow them. */
+export async function servesNewService(upstream: Upstream): Promise<void> {
+  const address = '192.168.10.190'
+  await upstream.configure(layer2Yaml('new', `${address}/32`, 'autoAssign: false'))
+  await apply(serviceYaml('new', 'web', '', fromPool('new')))
+  assert.deepEqual(await addressesOf('new'), [address])
+  await until(() => owner(address), `a node to answer ARP for ${address}`)
+  await kubectl('delete', '--namespace=default', 'service/new')
+  await upstream.kubectl('delete', 'l2advertisement/new', 'ipaddresspool/new')
+}
