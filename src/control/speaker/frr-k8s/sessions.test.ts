@@ -293,9 +293,15 @@ test('changes during an outage of the API server are written afterwards', async 
   assert.match(setup.bgp.view('tor-a', ['203.0.113.7/32']).notSent.join(), /cannot be written: connection refused/)
   assert.equal(setup.bgp.view('tor-a', ['203.0.113.7/32']).unsent?.[0]?.reason.cause, 'connection refused')
   assert.deepEqual(setup.recorder.events, [], 'nobody has refused anything')
+  let peersInStatus: string[] = []
+  setup.bgp.onChange(service => {
+    peersInStatus = setup.bgp.peersOf(service)
+  })
+  assert.deepEqual(peersInStatus, [])
   setup.kube.fail = () => {}
   setup.clock.advance(5000)
   await settle()
+  assert.deepEqual(peersInStatus, ['tor-a'])
   assert.deepEqual(setup.neighbor?.toAdvertise?.allowed?.prefixes, ['203.0.113.7/32'])
   assert.deepEqual(setup.bgp.view('tor-a', ['203.0.113.7/32']).notSent, [])
 })

@@ -105,6 +105,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
         options.recorder.event(targetOf(options), 'Warning', 'frrFieldsDropped', message)
       },
       onResult: error => {
+        const hadFailed = this.#unwritten !== undefined
         if (error === undefined) this.#written = this.#writing
         this.#unwritten = error && {
           code: 'writeFailed',
@@ -112,6 +113,8 @@ export class FrrK8sSessions implements BgpBackend, Task {
         }
         this.#isRefused = error !== undefined && !isTransient(error)
         this.#look()
+        // While writes fail, the peers take only the routes that were written before.
+        if (hadFailed !== (error !== undefined)) this.#listeners.notify()
       },
     })
   }
