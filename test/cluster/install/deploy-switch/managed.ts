@@ -60,7 +60,7 @@ export const TALOS: Manager = {
     markWorkloads(upstream, 'annotate', 'config.k8s.io/owning-inventory', 'talos-bootstrap-manifests-inventory'),
   reconcile: async (upstream, [kustomization, machineConfig]) => {
     if (kustomization) assert.equal(machineConfig?.cluster?.inlineManifests.length, 1)
-    await applyKustomization(upstream, kustomization, ['--server-side', '--force-conflicts', '--field-manager=talos'])
+    await applyKustomization(upstream, kustomization, ['--server-side', '--force-conflicts'])
   },
 }
 

@@ -35,10 +35,13 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
 
   // The command cannot know where the user's former manifests are.
   const undo = commandsAfter('To undo the switch', output).replace(/ metallb-[\w-]+\.yaml/, ` ${upstream.filesOf()}`)
-  await underTraffic(t, 'back', async () => {
+  const goBack = async () => {
     await shell(undo)
     await upstream.rolledOut()
-  })
+  }
+  // The files of 0.16.1 have an older frr-k8s, so its Pods are replaced too. Meanwhile upstream's speaker starts on the
+  // other node, and withdraws that node's routes.
+  await underTraffic(t, 'back', goBack, { mayLoseRoute: upstream.row.mode === 'frr-k8s' })
   assert.equal(await upstream.installed(), before)
   await servesNewService(upstream)
 }

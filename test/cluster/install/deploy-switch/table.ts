@@ -52,7 +52,7 @@ export const ROWS: readonly Row[] = [
     release: { name: 'lb', namespace: 'network' },
     ways: ['Flux', 'refusal of an existing pool', '--switch', 'helm uninstall, then another range'],
   },
-  { version: '0.13.5', source: 'chart', mode: 'native', cluster: 'switch-charts', ways: ['Flux'] },
+  { version: '0.13.12', source: 'chart', mode: 'native', cluster: 'switch-charts', ways: ['Flux'] },
   {
     version: '0.16.2',
     source: 'manifests',
@@ -68,7 +68,7 @@ export const ROWS: readonly Row[] = [
     ways: ['Talos', 'refusal of an invalid peer', '--switch with consent to a loss'],
   },
   {
-    version: '0.13.5',
+    version: '0.13.12',
     source: 'manifests',
     mode: 'native',
     cluster: 'switch-manifests',

@@ -7,7 +7,7 @@ import { SERVICE_RANGE } from '../../../../src/lab/index.ts'
 import { addressesOf, apply, kubectl, owner, plan, reach } from '../../../framework/kubernetes/cluster.ts'
 import { CONNECT_INTERVAL_MS, NewConnections } from '../../../framework/traffic/new-connections.ts'
 import { until } from '../../../framework/until.ts'
-import { bgpYaml, fromPool, layer2Yaml, peerYaml, serviceYaml, webServers } from '../../../framework/workloads/index.ts'
+import { bgpYaml, layer2Yaml, peerYaml, serviceYaml, webServers } from '../../../framework/workloads/index.ts'
 import { keepsRoute } from '../../shared/route-watch.ts'
 import type { Upstream } from './upstream.ts'
 
@@ -21,6 +21,8 @@ const BY_LAYER_2 = ['one', 'two', 'three']
  * moves. An address that nobody serves until a Pod is ready would lose several seconds.
  */
 const MAX_LOST_MS = 1000
+/** Twice the time that a new Pod of frr-k8s takes to send its routes. */
+const MAX_WITHOUT_ROUTE_MS = 50_000
 /** Web servers on a busy machine answer late. */
 const RESPONSE_TIMEOUT_MS = 15_000
 
@@ -31,7 +33,7 @@ export async function serve(upstream: Upstream): Promise<void> {
       peerYaml('router', plan.router.address, 'password: secret'),
   )
   const services = BY_LAYER_2.map(name => serviceYaml(name, 'web')).join('')
-  await apply(webServers('web') + services + serviceYaml('routed', 'web', '', fromPool('routed')))
+  await apply(webServers('web') + services + serviceYaml('routed', 'web', `loadBalancerIP: ${ROUTED}`))
   await kubectl('rollout', 'status', '--namespace=default', 'daemonset/web')
 }
 
@@ -39,7 +41,12 @@ export async function serve(upstream: Upstream): Promise<void> {
 const KEPT = ['services', '--namespace=default', '--field-selector=spec.type=LoadBalancer', `--selector=!${MAY_LOSE}`]
 
 /** Makes the change. Fails if it changes an address, takes the route of both nodes at once, or fails the client. */
-export async function underTraffic(t: TestContext, what: string, change: () => Promise<unknown>): Promise<void> {
+export async function underTraffic(
+  t: TestContext,
+  what: string,
+  change: () => Promise<unknown>,
+  { mayLoseRoute = false } = {},
+): Promise<void> {
   const names = (await kubectl('get', ...KEPT, '--output=jsonpath={.items[*].metadata.name}')).split(' ')
   const before = (await Promise.all(names.map(addressesOf))).flat()
   await areServed(before)
@@ -50,7 +57,8 @@ export async function underTraffic(t: TestContext, what: string, change: () => P
   const traffic = new NewConnections(before, RESPONSE_TIMEOUT_MS)
   const lost = () => before.map(address => traffic.failures(address, start, Infinity))
   try {
-    await keepsRoute(ROUTED, change)
+    if (mayLoseRoute) await change()
+    await keepsRoute(ROUTED, mayLoseRoute ? async () => {} : change)
     await areServed(before)
     const end = Date.now()
     await until(() => traffic.knownUntil > end, 'the last connections to end')
@@ -65,7 +73,8 @@ export async function underTraffic(t: TestContext, what: string, change: () => P
   assert.deepEqual(new Set(seen), new Set(names.map((name, index) => `${name} ${before[index]}`)))
   for (const [index, times] of lost().entries()) {
     const message = `connections to ${names[index]} failed ${times} ms after ${new Date(start).toISOString()}`
-    assert.ok(times.length * CONNECT_INTERVAL_MS <= MAX_LOST_MS, message)
+    const limit = mayLoseRoute && before[index] === ROUTED ? MAX_WITHOUT_ROUTE_MS : MAX_LOST_MS
+    assert.ok(times.length * CONNECT_INTERVAL_MS <= limit, message)
   }
 }
 
@@ -80,7 +89,7 @@ async function areServed(all: readonly string[]): Promise<void> {
 export async function servesNewService(upstream: Upstream): Promise<void> {
   const address = '192.168.10.190'
   await upstream.configure(layer2Yaml('new', `${address}/32`, 'autoAssign: false'))
-  await apply(serviceYaml('new', 'web', '', fromPool('new')))
+  await apply(serviceYaml('new', 'web', `loadBalancerIP: ${address}`))
   assert.deepEqual(await addressesOf('new'), [address])
   await until(() => owner(address), `a node to answer ARP for ${address}`)
   await kubectl('delete', '--namespace=default', 'service/new')

@@ -91,7 +91,8 @@ export class Upstream {
 
   /** What must be the same again after the way back. */
   installed(): Promise<string> {
-    return this.workloads('jsonpath={..metadata.name} {..image} {..imagePullPolicy} {..spec.replicas}')
+    const images = `{.spec.template.spec.containers[*]['image', 'imagePullPolicy']}`
+    return this.workloads(`jsonpath={range .items[*]}{.metadata.name} {.spec.replicas} ${images}{"\\n"}{end}`)
   }
 
   async rolledOut(): Promise<void> {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { addressesOf, apply, kubectl, metallbctl, plan, reach, shell } from '../../../framework/kubernetes/cluster.ts'
 import { until } from '../../../framework/until.ts'
-import { fromPool, layer2Yaml, peerYaml, resourceYaml, serviceYaml } from '../../../framework/workloads/index.ts'
+import { layer2Yaml, peerYaml, resourceYaml, serviceYaml } from '../../../framework/workloads/index.ts'
 import { mustDeploy } from '../deploy-command.ts'
 import { FLUX, followAdvice, K0S, TALOS } from './managed.ts'
 import { hasGoodStatus } from './pods.ts'
@@ -69,7 +69,7 @@ async function switchWithOldWebhook(t: TestContext, upstream: Upstream): Promise
 async function switchWithLoss(t: TestContext, upstream: Upstream): Promise<void> {
   const selectors = 'serviceAllocation: { namespaceSelectors: [{ matchLabels: { team: absent } }] }'
   await upstream.configure(layer2Yaml('team', `${SPARE_ADDRESS}/32`, `autoAssign: false, ${selectors}`))
-  await serveSpare('team')
+  await serveSpare()
   await kubectl('label', '--namespace=default', 'service/spare', `${MAY_LOSE}=true`)
   const args = consentIn(await refusalOf('--switch'), 'spare')
   const meanwhile = async () => {
@@ -98,7 +98,7 @@ async function refuseAddressPool(t: TestContext, upstream: Upstream): Promise<vo
   const range = `${SPARE_ADDRESS}/32`
   const spec = `protocol: layer2, addresses: [${range}], autoAssign: false`
   await upstream.configure(resourceYaml('AddressPool', 'legacy', spec))
-  await serveSpare('legacy')
+  await serveSpare()
   const refusal = await refusalOf('--switch')
   t.diagnostic(refusal)
   consentIn(refusal, 'spare')
@@ -117,11 +117,11 @@ async function uninstallAndDeploy(t: TestContext, { release, namespace }: Upstre
   const range = ['--addresses', SPARE_ADDRESS]
   const output = await mustDeploy(t, ...range, ...consentIn(await refusalOf(...range), 'one'))
   assert.match(output, /default\/one would lose .* acceptLoss permits that/)
-  await serveSpare('default')
+  await serveSpare()
 }
 
-async function serveSpare(pool: string): Promise<void> {
-  await apply(serviceYaml('spare', 'web', '', fromPool(pool)))
+async function serveSpare(): Promise<void> {
+  await apply(serviceYaml('spare', 'web', `loadBalancerIP: ${SPARE_ADDRESS}`))
   assert.deepEqual(await addressesOf('spare'), [SPARE_ADDRESS])
   await reach(SPARE_ADDRESS)
 }
