@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 
-export const CACHE = join(homedir(), '.cache/metallb-tests')
+const CACHE = join(homedir(), '.cache/metallb-tests')
 /** Kubernetes, etcd and Helm from conda-forge. */
 export const KUBERNETES = join(CACHE, 'kubernetes/bin')
 /** The daemons of another release of Kubernetes. */
