@@ -41,20 +41,27 @@ export async function runsOurs(upstream: Upstream): Promise<void> {
   }
 }
 
-export function hasGoodStatus({ namespace }: Upstream, ...flags: string[]): Promise<void> {
-  return eventually(() => mustRunMetallbctl('status', `--namespace=${namespace}`, ...flags))
+export function hasGoodStatus({ namespace }: Upstream): Promise<void> {
+  return eventually(() => mustRunMetallbctl('status', `--namespace=${namespace}`))
 }
 
 /** Upstream's Roles may not let a speaker check who queries it. `status` then prints the command that grants this. */
-export async function hasGoodStatusAfterGrant(upstream: Upstream): Promise<void> {
+export async function hasGoodStatusAfterGrant({ namespace }: Upstream): Promise<void> {
+  const kinds = await kubectl('get', 'crds', '--output=name')
   // Speakers publish their certificates in a kind that upstream has since 0.15.3.
-  const canPublish = await kubectl('get', 'crd/configurationstates.metallb.io', '--ignore-not-found')
-  const flags = canPublish ? [] : ['--insecure-skip-speaker-tls-verify']
-  const { stdout } = await metallbctl('status', `--namespace=${upstream.namespace}`, ...flags)
+  const flags = kinds.includes('configurationstates') ? [] : ['--insecure-skip-speaker-tls-verify']
+  const status = () => metallbctl('status', `--namespace=${namespace}`, ...flags)
   const command = /kubectl create clusterrolebinding (\S+) --clusterrole=\S+ --serviceaccount=[\w:-]+/
-  const [grant, name] = command.exec(stdout.replace(/\s+/g, ' ')) ?? []
+  const [grant, name] = command.exec((await status()).stdout.replace(/\s+/g, ' ')) ?? []
   if (grant) await shell(grant)
-  await hasGoodStatus(upstream, ...flags)
+
+  await eventually(async () => {
+    const { code, stdout } = await status()
+    if (kinds.includes('servicebgpstatuses')) return assert.equal(code, 0, stdout)
+    // 0.14 lacks the kind that says which nodes announce a Service by BGP, so only that is not known.
+    const remarks = /^\? Services +3\/4 announced, 1 not known\n\? Without the .*ServiceBGPStatuses.*$/
+    assert.match(stdout.match(/^[?✗] .*/gm)?.join('\n') ?? '', remarks, stdout)
+  })
   if (grant) await kubectl('delete', `clusterrolebinding/${name}`)
 }
 
