@@ -72,10 +72,8 @@ async function switchWithLoss(t: TestContext, upstream: Upstream): Promise<void>
   await serveSpare()
   await kubectl('label', '--namespace=default', 'service/spare', `${MAY_LOSE}=true`)
   const args = consentIn(await refusalOf('--switch'), 'spare')
-  const meanwhile = async () => {
-    const status = await kubectl('get', '--namespace=default', 'service/spare', '--output=jsonpath={.status}')
-    assert.ok(!status.includes(SPARE_ADDRESS), 'the loss that the command has named is real')
-  }
+  const assigned = () => kubectl('get', '--namespace=default', 'service/spare', '--output=jsonpath={..ingress}')
+  const meanwhile = () => until(async () => (await assigned()) === '', 'the loss that the command has named')
   await switchAndUndo(t, upstream, { args, meanwhile })
 }
 
