@@ -39,8 +39,8 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     await shell(undo)
     await upstream.rolledOut()
   }
-  // The files of 0.16.1 have an older frr-k8s, so its Pods are replaced too. Meanwhile upstream's speaker starts on the
-  // other node, and withdraws that node's routes.
+  // The files of 0.16.1 have an older frr-k8s, so its Pods are replaced too. The speakers' rollout can begin on the
+  // other node, which loses its routes when upstream's speaker starts there.
   await underTraffic(t, 'back', goBack, { mayLoseRoute: upstream.row.mode === 'frr-k8s' })
   assert.equal(await upstream.installed(), before)
   await servesNewService(upstream)
