@@ -12,6 +12,8 @@ import { downSessionsOfUpstream } from './upstream-sessions.ts'
 export interface Baseline {
   /** The Services that had an address and were announced, each with its addresses. */
   readonly served: ReadonlyMap<string, readonly string[]>
+  /** The Services whose loss the user has accepted. The plan has named them already. */
+  readonly accepted: ReadonlySet<string>
   /** The failures of sessions and of MetalLB's own parts, as `keysOf` names them. */
   readonly failures: ReadonlySet<string>
 }
@@ -36,7 +38,8 @@ export async function addressesIn(cluster: Pick<Cluster, 'list'>): Promise<Map<s
 }
 
 export async function readBaseline(cluster: Cluster, change: Change): Promise<Baseline> {
-  if (change.verb === 'install') return { served: new Map(), failures: new Set() }
+  const accepted = new Set(change.acceptedLosses.map(({ service }) => service))
+  if (change.verb === 'install') return { served: new Map(), accepted, failures: new Set() }
   const [status, addresses, announcements] = await Promise.all([
     cluster.status(),
     addressesIn(cluster),
@@ -49,7 +52,7 @@ export async function readBaseline(cluster: Cluster, change: Change): Promise<Ba
       failures.add(sessionKey(router, node))
 
   const excused = new Set([
-    ...change.acceptedLosses.map(({ service }) => service),
+    ...accepted,
     ...problems.filter(({ part }) => part === 'services').flatMap(({ services }) => services),
   ])
   const reachesClients = (announcement: PlannedAnnouncement) =>
@@ -58,7 +61,7 @@ export async function readBaseline(cluster: Cluster, change: Change): Promise<Ba
   const served = [...addresses].filter(
     ([key, { length }]) => length > 0 && !excused.has(key) && (announcements?.get(key)?.some(reachesClients) ?? true),
   )
-  return { served: new Map(served), failures }
+  return { served: new Map(served), accepted, failures }
 }
 
 /** A session that is not reported yet is worth waiting for, unless the user may not read the reports. */

@@ -65,13 +65,13 @@ function lostAddresses({ served }: Baseline, now: ReadonlyMap<string, readonly s
 }
 
 /** A node that is not ready is skipped, so its problems are not those of the change. */
-export function judge({ served, failures }: Baseline, status: Status, downNodes: readonly string[]): Verdict {
+export function judge({ served, accepted, failures }: Baseline, status: Status, downNodes: readonly string[]): Verdict {
   const worse: string[] = []
   const old: string[] = []
   for (const problem of failuresIn(status)) {
     if (problem.part === 'services') {
       const harmed = problem.services.filter(key => served.has(key))
-      const others = problem.services.filter(key => !served.has(key))
+      const others = problem.services.filter(key => !served.has(key) && !accepted.has(key))
       if (harmed.length > 0) worse.push(lineOf(problem, harmed))
       if (others.length > 0) old.push(lineOf(problem, others))
       continue

@@ -31,7 +31,7 @@ export function availabilityOf(values: Values, isSwitch: boolean): Availability 
   const turnOn = ['--set', 'highAvailability=true']
   const findings = [note('the switch does not turn on high availability. The last lines print the command that does')]
   if (chosen !== undefined) return { findings, laterArgs: turnOn }
-  findings.push(note(`until then a failover takes ${SLOW}, as with upstream, so that short pauses move no address`))
+  findings.push(note(`until then a failover takes ${SLOW}, so that short pauses move no address, as with upstream`))
   return { detection: SLOW, findings, laterArgs: [...turnOn, ...detectionArgs(FAST)] }
 }
 

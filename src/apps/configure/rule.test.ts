@@ -88,7 +88,10 @@ const REFUSED: Record<string, [Scene, RegExp]> = {
   'a pool for other namespaces': [{ stored: [forTeam('a')], wanted: [forTeam('b')] }, ADDRESS],
   'the removal of a DHCP pool': [{ stored: [DHCP, L2], wanted: [L2] }, ADDRESS],
   'a loss for a Service with a class': [{ wanted: [], others: [assigned(web({ loadBalancerClass: 'a' }))] }, ADDRESS],
-  'another range after MetalLB was removed': [{ stored: [], wanted: [NARROW, L2], others: [assigned(web())] }, ADDRESS],
+  'another range after MetalLB was removed': [
+    { stored: [], wanted: [pool('default', ['192.0.2.0/25']), L2], others: [assigned(web())] },
+    /its address 192.0.2.200 \(192.0.2.200 is in no pool\).*add a range that contains/s,
+  ],
   'another range after upstream 0.13 was removed': [
     { stored: [], wanted: [NARROW, L2], others: [assigned(web(), 'metallb.universe.tf')] },
     ADDRESS,

@@ -47,15 +47,19 @@ export function explainLoss(loss: Loss): string {
 export class LossRefused extends Error {
   constructor(edits: readonly Edit[], losses: readonly Loss[]) {
     const lines = losses.map(loss => `${explainLoss(loss)}.`)
-    if (edits.length === 0) lines.push('If you do not want that, correct the pools first.')
-    else
-      lines.push(
-        'That is because the values would:',
-        ...edits.map(edit => `- ${formatEdit(edit)}`),
-        'If you do not want that, keep the old entries and ranges: a list replaces the former one, ' +
-          'and helm upgrade needs --reset-then-reuse-values.',
-      )
+    if (edits.length > 0) lines.push('That is because the values would:', ...edits.map(edit => `- ${formatEdit(edit)}`))
+    lines.push(`If you do not want that, ${remedyFor(edits)}.`)
     lines.push(`If you do, repeat the command with --set acceptLoss=${consentCode(edits, losses)}`)
     super(lines.join('\n'))
   }
+}
+
+function remedyFor(edits: readonly Edit[]): string {
+  if (edits.length === 0) return 'correct the pools first'
+  const onlyCreates = edits.every(({ before }) => before === undefined)
+  if (onlyCreates) return 'add a range that contains the addresses which the Services have now'
+  return (
+    'keep the old entries and ranges: a list replaces the former one, ' +
+    'and helm upgrade needs --reset-then-reuse-values'
+  )
 }

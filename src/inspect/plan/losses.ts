@@ -107,7 +107,9 @@ function lossOf(
     if (before.every(keeps)) return { what: 'address' }
     const reasons = after[0]?.reasons ?? []
     if (reasons.some(({ code }) => REQUESTED_MOVES.includes(code))) return undefined
-    return { what: 'address', cause: unread ?? (reasons[0] && formatReason(reasons[0])) }
+    // The grace period only delays the loss.
+    const reason = reasons.find(({ code }) => code !== 'waitingForPool')
+    return { what: 'address', cause: unread ?? (reason && formatReason(reason)) }
   }
   // An AddressPool announces its addresses without an advertisement.
   if (unread && !after.some(announces)) return { what: 'announcement', cause: unread }

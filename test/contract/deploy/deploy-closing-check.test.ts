@@ -8,6 +8,7 @@ import { downSessionsOfUpstream } from '../../../tools/deploy/upstream-sessions.
 
 const BASELINE = {
   served: new Map([['default/web', ['192.0.2.1']]]),
+  accepted: new Set(['default/given-up']),
   failures: new Set(['session spare n1', 'session spare n2', 'speakerNotReady n2']),
 }
 
@@ -33,6 +34,7 @@ const CASES: Record<string, [problem: object, worse: string[], old: string[]]> =
     ['notAnnounced (default/web)'],
     ['notAnnounced (default/idle)'],
   ],
+  'an accepted loss': [problem('services', 'noAddress', { services: ['default/given-up'] }), [], []],
   'a speaker that was ready': [problem('speakers', 'speakerNotReady', { nodes: ['n1'] }), ['speakerNotReady (n1)'], []],
   'a node that is off': [problem('speakers', 'speakerNotReady', { nodes: ['off'] }), [], ['speakerNotReady (off)']],
   'a new problem of the controller': [problem('controller', 'webhook', {}), ['webhook'], []],
