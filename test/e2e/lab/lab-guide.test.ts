@@ -40,6 +40,6 @@ test('every command of the guide works', { skip: whyNoLab() ?? whyNotInstalled('
   const [up, logs, bgp, down] = shown
   assert.match(up!, /^node3 +Ready /m)
   assert.match(logs!, /speaker-node1\.log <==\n\{/)
-  assert.match(bgp!, /pod=web node=node\d[\s\S]*203\.0\.113\.0\/32[\s\S]*via 192\.168\.10\.1\d on eth0/)
+  assert.match(bgp!, /pod=web\d node=node\d[\s\S]*203\.0\.113\.0\/32[\s\S]*via 192\.168\.10\.1\d on eth0/)
   assert.equal(down, `lab '${LAB}' is down\n`)
 })
