@@ -91,7 +91,10 @@ const configStatus = fields({
 })
 export type ConfigStatus = TypeOf<typeof configStatus>
 
-/** Where the layer 2 clients of a Service send their packets, as far as the answering node knows. */
+/**
+ * Where the layer 2 clients of a Service send their packets, as far as the answering node knows. `being called` means
+ * that gratuitous packets are repeated.
+ */
 const clientsView = fields({ at: word<'here' | 'elsewhere' | 'being called'>(), message: text })
 export type ClientsView = TypeOf<typeof clientsView>
 

@@ -43,7 +43,7 @@ for (const [kind, ms] of [
     await expectNoOwner(trial, 10_000)
   })
 
-test('a node that was cut off does not call the clients when it returns', async () => {
+test('a node that was cut off draws no clients when it returns', async () => {
   const trial = await start()
   await trial.during(15_000, 'link-down', ['node1'])
   await trial.broadcast()

@@ -59,7 +59,7 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
     ...options,
     announcedServices: () => layer2.announcedServices(),
     addressesOf: service => layer2.addressesOf(service),
-    // A move breaks no connections that are kept, so a node that returns then calls its clients back at once.
+    // A move breaks no connections that are kept, so a node that returns then announces its addresses at once.
     successorLimitMs: keepsConnections ? 0 : quietMs,
   })
   const parts = { ...options, clients, claims: responder, scans: responder }

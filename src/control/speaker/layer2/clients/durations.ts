@@ -19,7 +19,7 @@ export const DURATIONS = {
   afterDeath: UPSTREAM.latest + UPSTREAM.announces,
   /** After a fault, a speaker finds the others one by one, and still holds their addresses for up to this time. */
   doubt: SEARCH_MS + tick,
-  /** After a shorter pause, clients are called back at once, because their connections here may still be open. */
+  /** After a shorter pause, the node announces again at once, because connections to it may still be open. */
   hang: UPSTREAM.earliest,
   /** Within this time of waking, the other speakers have found this one, and have asked it to announce again. */
   waking: 5 * SEARCH_MS,

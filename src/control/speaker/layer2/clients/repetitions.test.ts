@@ -3,11 +3,9 @@ import { test } from 'node:test'
 import { FakeLifecycle, FakeWatches } from '../../../../testing/speaker/fake-speaker.ts'
 import { FakeClock } from '../../../../testing/system/fake-clock.ts'
 import { RepetitionPolicy } from './repetitions.ts'
-import type { BeingCalled } from './state.ts'
+import type { Moving } from './state.ts'
 
-const CALLS = (['takeover', 'doubt'] as const).map(
-  (why): BeingCalled => ({ at: 'being called', why, sinceMs: 0, repeatedMs: 0 }),
-)
+const MOVES = (['takeover', 'doubt'] as const).map((why): Moving => ({ at: 'moving', why, sinceMs: 0, repeatedMs: 0 }))
 
 /** These speakers die at the time 0. */
 function afterLossOf(nodes: string[], certainty: 'sure' | 'unsure') {
@@ -15,12 +13,12 @@ function afterLossOf(nodes: string[], certainty: 'sure' | 'unsure') {
   const lifecycle = new FakeLifecycle().set({ certainty })
   const repeated: string[] = []
   const policy = new RepetitionPolicy({ clock, lifecycle, watches: new FakeWatches() }, matches =>
-    repeated.push(...CALLS.filter(matches).map(({ why }) => why)),
+    repeated.push(...MOVES.filter(matches).map(({ why }) => why)),
   )
   for (const node of nodes) policy.memberLost(node, true)
   const tickAt = async (ms: number, resumedMs = -Infinity) => {
     clock.advance(ms - clock.monotonic())
-    policy.tick(CALLS, resumedMs)
+    policy.tick(MOVES, resumedMs)
     await clock.advanceAsync(1)
     return repeated.splice(0).join()
   }

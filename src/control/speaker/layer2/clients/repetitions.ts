@@ -5,7 +5,7 @@
 import type { Clock, Watches } from '../../../../ports/index.ts'
 import type { Lifecycle } from '../../lifecycle/index.ts'
 import { DURATIONS, SERIES_MS } from './durations.ts'
-import type { BeingCalled } from './state.ts'
+import type { Moving } from './state.ts'
 
 export interface RepetitionOptions {
   readonly lifecycle: Pick<Lifecycle, 'conduct'>
@@ -14,7 +14,7 @@ export interface RepetitionOptions {
 }
 
 /** Repeats the gratuitous packets of the Services that match. */
-type Repeat = (matches: (call: BeingCalled) => boolean) => void
+type Repeat = (matches: (move: Moving) => boolean) => void
 
 export class RepetitionPolicy {
   readonly #options: RepetitionOptions
@@ -40,7 +40,7 @@ export class RepetitionPolicy {
   }
 
   /** `resumedMs` is the end of this thread's last pause. A repetition that may not be sent yet stays due. */
-  tick(calls: readonly BeingCalled[], resumedMs: number): void {
+  tick(moves: readonly Moving[], resumedMs: number): void {
     const { lifecycle, clock } = this.#options
     const { certainty, isCutOff } = lifecycle.conduct
     const nowMs = clock.monotonic()
@@ -58,9 +58,9 @@ export class RepetitionPolicy {
       const isForAll = isSure || this.#isAfterDeath(nowMs, DURATIONS.tick)
       this.#repeat(({ why }) => isForAll || why !== 'doubt')
     } else if (isSure || isSurvivor) {
-      const needsNoProof = ({ why }: BeingCalled) => isSurvivor && why === 'takeover'
-      this.#repeat(call => needsNoProof(call) && isDue(call, nowMs))
-      if (isSure && calls.some(call => !needsNoProof(call) && isDue(call, nowMs))) void this.#verifyAndRepeat(nowMs)
+      const needsNoProof = ({ why }: Moving) => isSurvivor && why === 'takeover'
+      this.#repeat(move => needsNoProof(move) && isDue(move, nowMs))
+      if (isSure && moves.some(move => !needsNoProof(move) && isDue(move, nowMs))) void this.#verifyAndRepeat(nowMs)
     }
   }
 
@@ -88,10 +88,10 @@ export class RepetitionPolicy {
     this.#isVerifying = false
     const nowMs = clock.monotonic()
     if (!isAnswered || nowMs - startMs > DURATIONS.tick || lifecycle.conduct.certainty !== 'sure') return
-    this.#repeat(call => isDue(call, nowMs))
+    this.#repeat(move => isDue(move, nowMs))
   }
 }
 
-function isDue({ sinceMs, repeatedMs }: BeingCalled, nowMs: number): boolean {
+function isDue({ sinceMs, repeatedMs }: Moving, nowMs: number): boolean {
   return SERIES_MS.some(ms => repeatedMs < sinceMs + ms && sinceMs + ms <= nowMs)
 }

@@ -1,11 +1,11 @@
 /** Says where the clients are, in the log and for `metallbctl explain`. */
 import { type Clock, type Counter, LAYER2_METRICS, type Logger, type Metrics } from '../../../../ports/index.ts'
 import type { ClientsView } from '../../../../speaker-api/index.ts'
-import { type BeingCalled, type Clients, type Event, isStaying, type Staying } from './state.ts'
+import { type Clients, type Event, isStaying, type Moving, type Staying } from './state.ts'
 import type { Step } from './step.ts'
 
-const CALLS: Readonly<Record<BeingCalled['why'], string>> = {
-  takeover: 'they used another node',
+const MOVES: Readonly<Record<Moving['why'], string>> = {
+  takeover: 'clients used another node',
   rival: 'another speaker has claimed the address',
   doubt: 'another speaker may have announced the address',
 }
@@ -21,7 +21,8 @@ const STAYS: Readonly<Record<Staying['why'], { event: string; cause: string; msg
 export function viewOf(clients: Clients, nowMs: number): ClientsView {
   const { at } = clients
   if (at === 'here') return { at, message: 'clients are here' }
-  if (at === 'being called') return { at, message: `clients are being called, because ${CALLS[clients.why]}` }
+  if (at === 'moving')
+    return { at: 'being called', message: `gratuitous packets are repeated, because ${MOVES[clients.why]}` }
   if (!isStaying(clients)) return { at, message: 'clients are with the node that wins the election' }
   const seconds = Math.max(0, Math.ceil((clients.untilMs - nowMs) / 1000))
   const where = `${clients.with.join(' or ')}, which ${STAYS[clients.why].cause}`

@@ -3,11 +3,11 @@ import type { ClusterState } from '../../../../core/announcement/index.ts'
 import type { Mac } from '../../../../core/ip/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 
-export type Clients = { readonly at: 'here' } | BeingCalled | WithOwner | Staying
+export type Clients = { readonly at: 'here' } | Moving | WithOwner | Staying
 
-/** This node sends gratuitous packets, and repeats them for two minutes. */
-export interface BeingCalled {
-  readonly at: 'being called'
+/** Clients are to move to this node. It sends gratuitous packets, and repeats them for two minutes. */
+export interface Moving {
+  readonly at: 'moving'
   /** `takeover`: they used another node. `rival`: another speaker has claimed the address. `doubt`: one may have. */
   readonly why: 'takeover' | 'rival' | 'doubt'
   readonly sinceMs: number
@@ -18,13 +18,13 @@ export interface BeingCalled {
 export interface WithOwner {
   readonly at: 'elsewhere'
   readonly why: 'election'
-  /** False if no node has been able to announce the Service, so that nobody has to be called. */
+  /** False if no node has been able to announce the Service, so that no client has to move. */
   readonly hadOwner: boolean
   /** The speakers that were absent already when this node lost the election. Their nodes do not have the clients. */
   readonly absentSpeakers?: ClusterState['absentSpeakers']
 }
 
-/** This node does not call the clients, even if it answers. A move would reset their connections. */
+/** This node suppresses its gratuitous packets, even if it answers. A move would reset the clients' connections. */
 export interface Staying {
   readonly at: 'elsewhere'
   readonly why: 'absent speaker' | 'hang' | 'deletion' | 'other host'

@@ -21,7 +21,7 @@ const HANG: Clients = { ...staying, why: 'hang' }
 const DELETION: Clients = { ...staying, why: 'deletion', addresses: '192.0.2.1' }
 const HOST: Clients = { ...staying, why: 'other host' }
 const ELECTION = { at: 'elsewhere', why: 'election', hadOwner: true } as const
-const CALLED = { at: 'being called', why: 'takeover', sinceMs: 500, repeatedMs: 500 } as const
+const MOVING = { at: 'moving', why: 'takeover', sinceMs: 500, repeatedMs: 500 } as const
 
 const TICK = { kind: 'tick' } as const
 const AGAIN = { kind: 'announce again' } as const
@@ -38,8 +38,8 @@ const failed = (node: string): Event => ({ kind: 'owner failed', end: { node, co
 const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] = [
   ['a takeover', ELECTION, { kind: 'announced' }, 'takeover'],
   ['the first owner', { ...ELECTION, hadOwner: false }, { kind: 'announced' }, 'here'],
-  ['the end of the repetitions', CALLED, TICK, 'here', { nowMs: 131_000 }],
-  ['a rival', CALLED, RIVAL, 'rival, announce'],
+  ['the end of the repetitions', MOVING, TICK, 'here', { nowMs: 131_000 }],
+  ['a rival', MOVING, RIVAL, 'rival, announce'],
   ['a lasting rival', HERE, { ...RIVAL, isFirst: false }, 'here, announce'],
   ['a speaker dies', HERE, DIED, 'doubt'],
 
@@ -63,8 +63,8 @@ const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] =
   ['the successor changes', DELETION, { ...ELECTED, successor: 'c' }, 'takeover, successorChanged'],
   ['the address changes', DELETION, { ...ELECTED, addresses: '192.0.2.2' }, 'election, addressesChanged', STANDBY],
 
-  ['the node wakes', CALLED, WOKE, 'hang'],
-  ['it has called since it woke', { ...CALLED, sinceMs: 950 }, WOKE, 'takeover'],
+  ['the node wakes', MOVING, WOKE, 'hang'],
+  ['it has announced since it woke', { ...MOVING, sinceMs: 950 }, WOKE, 'takeover'],
   ['it is asked to announce while it wakes', HANG, AGAIN, 'hang', { isWaking: true }],
   ['it is asked later', HANG, AGAIN, 'doubt, announcedAgain, announce'],
   ['another node becomes the successor', HANG, { ...ELECTED, successor: 'c' }, 'takeover, successorChanged, announce'],
@@ -73,7 +73,7 @@ const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] =
   ['the time is over', HANG, TICK, 'takeover, expired, announce', { nowMs: 60_000 }],
   ['it withdraws', HANG, { kind: 'withdrawn' }, 'election, withdrawn', STANDBY],
 
-  ['another host claims the address', CALLED, STRANGER, 'other host'],
+  ['another host claims the address', MOVING, STRANGER, 'other host'],
   ['the same for an interim owner', ABSENT, STRANGER, 'absent speaker'],
   ['the members change meanwhile', HOST, DIED, 'other host, announce'],
   ['the host turns out to be a speaker', HOST, RIVAL, 'rival, claimed, announce'],

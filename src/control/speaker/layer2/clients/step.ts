@@ -3,13 +3,13 @@ import { DURATIONS } from './durations.ts'
 import { whyEnded } from './ends.ts'
 import {
   type AbsentOwners,
-  type BeingCalled,
   type Clients,
   type End,
   type Event,
   type Facts,
   HERE,
   isStaying,
+  type Moving,
   type Staying,
   type WithOwner,
 } from './state.ts'
@@ -27,8 +27,8 @@ const WITH_OWNER: WithOwner = { at: 'elsewhere', why: 'election', hadOwner: true
 export function step(before: Clients, event: Event, facts: Facts): Step {
   const end = isStaying(before) ? whyEnded(before, event, facts) : undefined
   const clients = next(end === undefined ? before : afterStaying(before, facts), event, facts)
-  const isCalledBack = end !== undefined && isBecauseOf('hang', before)
-  return { clients, end, announcesAgain: facts.answers && (isCalledBack || isAnswerDue(clients, event)) }
+  const endsStayAfterHang = end !== undefined && isBecauseOf('hang', before)
+  return { clients, end, announcesAgain: facts.answers && (endsStayAfterHang || isAnswerDue(clients, event)) }
 }
 
 /**
@@ -45,7 +45,7 @@ export function isBecauseOf(why: (Staying | WithOwner)['why'], clients: Clients)
 
 function afterStaying(before: Clients, facts: Facts): Clients {
   if (!facts.answers) return WITH_OWNER
-  return isBecauseOf('other host', before) ? HERE : call('takeover', facts)
+  return isBecauseOf('other host', before) ? HERE : move('takeover', facts)
 }
 
 /** The packets of an interim owner name the node that has the clients, so they move nobody who should stay. */
@@ -67,7 +67,7 @@ function next(clients: Clients, event: Event, facts: Facts): Clients {
       return event.isJoining ? WITH_OWNER : clients
     case 'announced':
       if (!isWithOwner(clients)) return clients
-      return clients.hadOwner ? call('takeover', facts) : HERE
+      return clients.hadOwner ? move('takeover', facts) : HERE
     case 'lost': {
       if (isStaying(clients)) return clients
       const hadOwner = event.hasOwner || (isWithOwner(clients) && clients.hadOwner)
@@ -82,8 +82,8 @@ function next(clients: Clients, event: Event, facts: Facts): Clients {
       return whyEnded(staying, event, facts) ? clients : staying
     }
     case 'woke': {
-      const hasCalled = clients.at === 'being called' && clients.sinceMs >= event.wokeMs
-      if (hasCalled || isStaying(clients)) return clients
+      const hasAnnounced = clients.at === 'moving' && clients.sinceMs >= event.wokeMs
+      if (hasAnnounced || isStaying(clients)) return clients
       const untilMs = event.wokeMs + successorLimitMs
       const staying: Staying = { at: 'elsewhere', why: 'hang', with: [event.successor], untilMs }
       return whyEnded(staying, event, facts) ? clients : staying
@@ -93,16 +93,16 @@ function next(clients: Clients, event: Event, facts: Facts): Clients {
       return { at: 'elsewhere', why: 'other host', with: [event.mac], untilMs: nowMs + DURATIONS.series }
     case 'members changed':
       // A speaker that has died may have been cut off first, and have drawn clients to itself unnoticed.
-      return event.hasDied ? callAgain('doubt', clients, facts) : clients
+      return event.hasDied ? moveUnlessElsewhere('doubt', clients, facts) : clients
     case 'speaker claimed':
       // In a lasting conflict, each further repetition would move the clients once more.
-      return event.isFirst ? callAgain('rival', clients, facts) : clients
+      return event.isFirst ? moveUnlessElsewhere('rival', clients, facts) : clients
     case 'announce again':
-      return callAgain('doubt', clients, facts)
+      return moveUnlessElsewhere('doubt', clients, facts)
     case 'repeated':
-      return clients.at === 'being called' ? { ...clients, repeatedMs: nowMs } : clients
+      return clients.at === 'moving' ? { ...clients, repeatedMs: nowMs } : clients
     case 'tick':
-      return clients.at === 'being called' && nowMs - clients.sinceMs > DURATIONS.series ? HERE : clients
+      return clients.at === 'moving' && nowMs - clients.sinceMs > DURATIONS.series ? HERE : clients
     case 'successor elected':
     case 'owner failed':
       return clients
@@ -119,10 +119,10 @@ function hadClients({ justStopped }: AbsentOwners, clients: Clients): boolean {
   return justStopped.some(([node, stoppedMs]) => absentAtLoss?.get(node) !== stoppedMs)
 }
 
-function callAgain(why: BeingCalled['why'], clients: Clients, facts: Facts): Clients {
-  return clients.at === 'elsewhere' ? clients : call(why, facts)
+function moveUnlessElsewhere(why: Moving['why'], clients: Clients, facts: Facts): Clients {
+  return clients.at === 'elsewhere' ? clients : move(why, facts)
 }
 
-function call(why: BeingCalled['why'], { nowMs }: Facts): BeingCalled {
-  return { at: 'being called', why, sinceMs: nowMs, repeatedMs: nowMs }
+function move(why: Moving['why'], { nowMs }: Facts): Moving {
+  return { at: 'moving', why, sinceMs: nowMs, repeatedMs: nowMs }
 }

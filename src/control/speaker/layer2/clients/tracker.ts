@@ -20,7 +20,7 @@ import type { Lifecycle } from '../../lifecycle/index.ts'
 import { DURATIONS } from './durations.ts'
 import { type RepetitionOptions, RepetitionPolicy } from './repetitions.ts'
 import { ClientsReport, type ReportOptions, viewOf } from './report.ts'
-import { type BeingCalled, type Clients, type Event, HERE, isStaying } from './state.ts'
+import { type Clients, type Event, HERE, isStaying, type Moving } from './state.ts'
 import { isBecauseOf, previousOwnersOf, step } from './step.ts'
 import { Ticker } from './ticker.ts'
 
@@ -160,8 +160,8 @@ export class ClientTracker implements Task {
     return addresses.length
   }
 
-  #repeat(matches: (call: BeingCalled) => boolean): void {
-    const due = [...this.#calls()].filter(([, call]) => matches(call)).map(([service]) => service)
+  #repeat(matches: (move: Moving) => boolean): void {
+    const due = [...this.#moves()].filter(([, move]) => matches(move)).map(([service]) => service)
     this.send(due, { kind: 'repeated' })
     this.#options.responder.repeat(this.#addressesOfAll(due))
   }
@@ -172,18 +172,18 @@ export class ClientTracker implements Task {
     return [...new Map(addresses.map(address => [address.value, address])).values()]
   }
 
-  #calls(): Map<string, BeingCalled> {
-    const calls = new Map<string, BeingCalled>()
+  #moves(): Map<string, Moving> {
+    const moves = new Map<string, Moving>()
     for (const service of this.#timed) {
       const clients = this.of(service)
-      if (clients.at === 'being called') calls.set(service, clients)
+      if (clients.at === 'moving') moves.set(service, clients)
     }
-    return calls
+    return moves
   }
 
   #tick(): boolean {
     this.send([...this.#timed], { kind: 'tick' })
-    if (this.#timed.size > 0) this.#repetitions.tick([...this.#calls().values()], this.#ticker.resumedMs)
+    if (this.#timed.size > 0) this.#repetitions.tick([...this.#moves().values()], this.#ticker.resumedMs)
     return this.#timed.size > 0 || this.#options.successorLimitMs > 0
   }
 
