@@ -64,7 +64,12 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'announce',
-    sources: sources('src/control/speaker/{announce,layer2,lifecycle}/**/*.ts'),
+    sources: sources('src/control/speaker/{announce,layer2,lifecycle}/*.ts'),
     tests: tests('src/control/speaker/{announce,layer2,lifecycle}/**/*'),
+  },
+  {
+    name: 'clients',
+    sources: sources('src/control/speaker/layer2/clients/*.ts'),
+    tests: tests('src/control/speaker/layer2/clients/*'),
   },
 ]

@@ -41,5 +41,5 @@ export function startLayer2<Change extends Partial<Layer2SideOptions>>(change: C
   const stop = () => {
     for (const task of tasks) task.stop()
   }
-  return { ...fakes, lifecycle, layer2, stop }
+  return { ...fakes, lifecycle, layer2, tasks, stop }
 }

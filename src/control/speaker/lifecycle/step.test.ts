@@ -1,7 +1,6 @@
 /** Replays transcripts.txt. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { type Replay, testTranscripts } from '../../../testing/system/transcripts.ts'
 import { ALONE } from '../membership/index.ts'
 import { conductOf } from './conduct.ts'
 import { type Effect, type Facts, INITIAL, type Input } from './state.ts'
@@ -33,21 +32,19 @@ function parseFact(word: string): Partial<Facts> {
   return { [name]: name === 'reach' ? value : JSON.parse(value) }
 }
 
-class Replay {
+class LifecycleReplay implements Replay {
   #state = INITIAL
   #facts = HEALTHY
   readonly #effects: Effect[] = []
 
   /** A line with only a time causes no step, so it tests the timers. */
-  run(line: string): string {
-    const [command] = line.split(' -> ')
-    const [time, ...words] = command!.split(' ')
-    const nowMs = Number(time)
+  run(nowMs: number, text: string): string {
+    const words = text === '' ? [] : text.split(' ')
     while (nextStepMs(this.#state, this.#facts) <= nowMs) this.#step({ nowMs: nextStepMs(this.#state, this.#facts) })
     const changes = words.filter(word => word.includes('=')).map(parseFact)
     const input = words.filter(word => !word.includes('=')).join(' ') || 'look'
     if (words.length > 0) this.#step(Object.assign({ nowMs }, ...changes), input as Input)
-    return `${command} -> ${this.#describe()}`
+    return this.#describe()
   }
 
   #step(change: Partial<Facts>, input: Input = 'look'): void {
@@ -75,15 +72,4 @@ class Replay {
   }
 }
 
-const [, ...transcripts] = readFileSync(new URL('transcripts.txt', import.meta.url), 'utf8')
-  .trim()
-  .split('\n\n')
-assert.ok(transcripts.length > 0)
-for (const [title, ...lines] of transcripts.map(text => text.split('\n')))
-  test(title!.slice('# '.length), () => {
-    const replay = new Replay()
-    assert.deepEqual(
-      lines.map(line => replay.run(line)),
-      lines,
-    )
-  })
+testTranscripts(new URL('transcripts.txt', import.meta.url), () => new LifecycleReplay())
