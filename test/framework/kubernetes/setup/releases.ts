@@ -21,6 +21,7 @@ export const RELEASES: readonly Release[] = [
   { commit: '6a136a20', version: '0.2.0', bundle: 'dist/daemons/metallb.js' },
   { commit: '35e4f190', version: '0.3.0', bundle: 'dist/daemons/metallb.js' },
   { commit: '669e073f', version: '0.4.0', bundle: 'dist/daemons/metallb.js' },
+  { commit: '1a0e5a03', version: '0.5.0', bundle: 'dist/daemons/metallb.js' },
 ]
 
 /** The newest one whose images have another tag than those of this checkout. */
