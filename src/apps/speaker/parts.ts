@@ -3,7 +3,7 @@
 import { DataPlaneDetector, httpGet } from '../../control/shared/data-plane/index.ts'
 import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
 import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
-import { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
+import { Lifecycle, PauseDetector } from '../../control/speaker/lifecycle/index.ts'
 import { isKubeProxy } from '../../core/kubernetes/data-plane.ts'
 import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
@@ -27,6 +27,7 @@ export function composeParts(platform: SpeakerPlatform) {
     arpFramesPerSecond: flags['arp-frames-per-second'],
   })
   const bindAddress = membershipSide.watchAddress?.(responder)
+  const pauses = new PauseDetector(clock)
   const lifecycle: Lifecycle = new Lifecycle({
     node: flags['node-name'],
     membership,
@@ -36,6 +37,7 @@ export function composeParts(platform: SpeakerPlatform) {
     hasLostCarrier: () => bindAddress?.lacksCarrier ?? false,
     hasLostRouters: () => bgpSide.bgp.hasLostRouters(),
     holdDownMs: readDuration(flags, 'hold-down'),
+    pauses,
     clock,
     log,
   })
@@ -67,6 +69,7 @@ export function composeParts(platform: SpeakerPlatform) {
     watches: platform.informers,
     excludes,
     lifecycle,
+    pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
     detectionMs: readDuration(flags, 'failure-detection-time'),
     keepsConnections: flags['keep-connections-port'] !== 0,

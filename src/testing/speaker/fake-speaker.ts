@@ -1,5 +1,11 @@
 /** Fakes for tests of one speaker: layer 2 responder, membership, network interfaces and ARP. */
-import { type Conduct, Lifecycle, type LifecycleOptions, STARTING } from '../../control/speaker/lifecycle/index.ts'
+import {
+  type Conduct,
+  Lifecycle,
+  type LifecycleOptions,
+  PauseDetector,
+  STARTING,
+} from '../../control/speaker/lifecycle/index.ts'
 import { ALONE } from '../../control/speaker/membership/index.ts'
 import type { NodeReport } from '../../core/announcement/index.ts'
 import { Listeners } from '../../core/collections/listeners.ts'
@@ -276,6 +282,7 @@ export function startLifecycle(
     hasLostCarrier: () => false,
     hasLostRouters: () => false,
     holdDownMs: 0,
+    pauses: new PauseDetector(options.clock),
     log: silent,
     ...options,
   })

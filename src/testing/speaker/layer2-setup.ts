@@ -1,6 +1,7 @@
 /** All of a speaker's layer 2, as the daemon composes it, with fakes around it. */
 import { services } from '../../api/index.ts'
 import { composeLayer2, type Layer2SideOptions } from '../../control/speaker/layer2/index.ts'
+import { PauseDetector } from '../../control/speaker/lifecycle/index.ts'
 import { FakeKube, FakeRecorder } from '../kubernetes/fake-kube.ts'
 import { FakeClock } from '../system/fake-clock.ts'
 import { FakeLog } from '../system/fake-log.ts'
@@ -26,9 +27,11 @@ export function startLayer2<Change extends Partial<Layer2SideOptions>>(change: C
     ...change,
   }
   const { node, membership, interfaces, watches, clock } = fakes
-  const lifecycle = startLifecycle({ node, membership, interfaces, watches, clock })
+  const pauses = new PauseDetector(clock)
+  const lifecycle = startLifecycle({ node, membership, interfaces, watches, pauses, clock })
   const { layer2, tasks } = composeLayer2({
     lifecycle,
+    pauses,
     excludes: () => false,
     verdicts: { watch: () => () => {} },
     quietMs: 0,

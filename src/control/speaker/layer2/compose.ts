@@ -16,7 +16,7 @@ import {
   type Watches,
 } from '../../../ports/index.ts'
 import type { VerdictSource } from '../../shared/node-verdict/index.ts'
-import type { Lifecycle } from '../lifecycle/index.ts'
+import type { Lifecycle, PauseDetector } from '../lifecycle/index.ts'
 import { ClientTracker, ElectionEvents } from './clients/index.ts'
 import { ConflictWatch } from './conflicts.ts'
 import type { LinkOptions } from './local-links.ts'
@@ -31,6 +31,7 @@ export interface Layer2SideOptions extends LinkOptions {
   readonly responder: Layer2Responder & AddressClaims & AddressScans & GratuitousRepetitions
   readonly membership: Membership
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send' | 'onAnnounceAgain'>
+  readonly pauses: PauseDetector
   readonly verdicts: VerdictSource
   readonly services: Informer<ServiceResource>
   readonly watches: Watches

@@ -6,7 +6,7 @@ export const DURATIONS = {
   coldStart: SEARCH_MS,
   /** How long a node waits for the other speakers and the API server after a fault. Both may be gone for good. */
   search: SEARCH_MS,
-  /** A step that is this late shows a stall. Timers are always a little late. */
+  /** An alarm that is this late shows that the thread has stood still. Timers are always a little late. */
   stall: 50,
   /** Speakers that are lost within this time of each other count as one loss, as in a partition. */
   oneLoss: 5000,

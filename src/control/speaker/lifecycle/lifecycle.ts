@@ -16,9 +16,9 @@ import type {
   Task,
   Watches,
 } from '../../../ports/index.ts'
-import { Alarm } from '../../shared/alarm.ts'
+import type { Alarm } from '../../shared/alarm.ts'
 import { type Conduct, conductOf, STARTING } from './conduct.ts'
-import { DURATIONS } from './durations.ts'
+import type { PauseDetector } from './pauses.ts'
 import { type Effect, type Facts, type HoldDown, INITIAL, type Input } from './state.ts'
 import { nextStepMs, step } from './step.ts'
 
@@ -38,6 +38,7 @@ export interface LifecycleOptions {
   readonly hasLostRouters: () => boolean
   /** With 0, a node that returns takes its addresses back at once. */
   readonly holdDownMs: number
+  readonly pauses: PauseDetector
   readonly clock: Clock
   readonly log: Logger
 }
@@ -45,7 +46,7 @@ export interface LifecycleOptions {
 export class Lifecycle implements Task {
   readonly name = 'lifecycle'
   readonly #options: LifecycleOptions
-  readonly #alarm: Alarm
+  readonly #alarm: Pick<Alarm, 'set'>
   readonly #listeners = new Listeners<Conduct>()
   readonly #announceListeners = new Listeners()
   /** An effect can cause an input, which waits here for the end of the step. */
@@ -53,13 +54,17 @@ export class Lifecycle implements Task {
   readonly #subscriptions = new Subscriptions()
   #state = INITIAL
   #conduct = STARTING
-  #nextStepMs = Infinity
+  /** How long the thread has stood still since the last step. */
+  #stalledMs = 0
   /** Whether any node has passed the check of kube-proxy. In a cluster without one, a failed check is no fault. */
   #hasSeenKubeProxy = false
 
   constructor(options: LifecycleOptions) {
     this.#options = options
-    this.#alarm = new Alarm(options.clock, () => this.send('look'))
+    options.pauses.subscribe(pauseMs => {
+      this.#stalledMs += pauseMs
+    })
+    this.#alarm = options.pauses.alarm(() => this.send('look'))
   }
 
   get conduct(): Conduct {
@@ -108,6 +113,7 @@ export class Lifecycle implements Task {
   }
 
   #step(input: Input): void {
+    this.#options.pauses.detect()
     const facts = this.#gather()
     const before = this.#conduct
     const [state, effects] = step(this.#state, facts, input)
@@ -115,7 +121,7 @@ export class Lifecycle implements Task {
     if (state.holdDown.at !== this.#state.holdDown.at) this.#logHoldDown(state.holdDown)
     if (state.freshness.isOutdated !== before.isOutdated) this.#logFreshness(state.freshness.isOutdated)
     this.#state = state
-    this.#nextStepMs = nextMs
+    this.#stalledMs = 0
     this.#conduct = conductOf(state, facts)
     this.#alarm.set(nextMs === Infinity ? undefined : nextMs)
     this.#publish(before, this.#conduct) // first, so that the others never count on a node that is held
@@ -128,13 +134,11 @@ export class Lifecycle implements Task {
       this.#options
     const reports = membership.reports()
     this.#hasSeenKubeProxy ||= [...reports.values()].some(passesCheck)
-    const nowMs = clock.monotonic()
-    const lateMs = nowMs - this.#nextStepMs
     return {
       ...membership.peers(),
       minority: membership.minority?.(),
-      nowMs,
-      stalledMs: lateMs >= DURATIONS.stall ? lateMs : 0,
+      nowMs: clock.monotonic(),
+      stalledMs: this.#stalledMs,
       joined: membership.joined,
       links: interfaces.current(),
       hasLostAddress: hasLostAddress(),

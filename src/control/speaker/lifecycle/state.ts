@@ -4,7 +4,7 @@ import type { NetworkInterface, PeerFacts, Reannouncers } from '../../../ports/i
 /** What is observed now. All times here are monotonic milliseconds. */
 export interface Facts extends PeerFacts {
   readonly nowMs: number
-  /** How long this step is overdue, because the process had no processor. */
+  /** How long the thread has stood still since the last step. */
   readonly stalledMs: number
   /** The first join has ended. */
   readonly joined: boolean

@@ -19,6 +19,8 @@ export const DURATIONS = {
   afterDeath: UPSTREAM.latest + UPSTREAM.announces,
   /** After a fault, a speaker finds the others one by one, and still holds their addresses for up to this time. */
   doubt: SEARCH_MS + tick,
+  /** In a pause of this length, other speakers may have taken this node's addresses. */
+  pause: 400,
   /** After a shorter pause, the node announces again at once, because connections to it may still be open. */
   hang: UPSTREAM.earliest,
   /** Within this time of waking, the other speakers have found this one, and have asked it to announce again. */

@@ -16,18 +16,19 @@ import type {
   Task,
 } from '../../../../ports/index.ts'
 import type { ClientsView } from '../../../../speaker-api/index.ts'
-import type { Lifecycle } from '../../lifecycle/index.ts'
+import type { Alarm } from '../../../shared/alarm.ts'
+import type { Lifecycle, PauseDetector } from '../../lifecycle/index.ts'
 import { DURATIONS } from './durations.ts'
 import { type RepetitionOptions, RepetitionPolicy } from './repetitions.ts'
 import { ClientsReport, type ReportOptions, viewOf } from './report.ts'
 import { type Clients, type Event, HERE, isStaying, type Moving } from './state.ts'
 import { isBecauseOf, previousOwnersOf, step } from './step.ts'
-import { Ticker } from './ticker.ts'
 
 export interface TrackerOptions extends RepetitionOptions, ReportOptions {
   readonly responder: AddressClaims & GratuitousRepetitions & Pick<Layer2Responder, 'onPreviousOwnerLost'>
   readonly membership: Members & FailureDetector & SpeakerLookup & ApiIsolation
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain'>
+  readonly pauses: PauseDetector
   readonly services: Pick<Informer<ServiceResource>, 'subscribe'>
   readonly announcedServices: () => readonly string[]
   /** Empty if this node does not answer for the Service. */
@@ -44,7 +45,7 @@ export class ClientTracker implements Task {
   /** Called when all Services are to be decided again. */
   readonly passRequests = new Listeners()
   readonly #options: TrackerOptions
-  readonly #ticker: Ticker
+  readonly #alarm: Pick<Alarm, 'set'>
   readonly #repetitions: RepetitionPolicy
   /** By Service. Clients that are here have no entry. */
   readonly #clients = new Map<string, Clients>()
@@ -53,16 +54,20 @@ export class ClientTracker implements Task {
   /** By node: when its first gratuitous packet arrived after a hang. Such a packet proves that clients have moved. */
   readonly #claimedMs = new Map<string, number>()
   readonly #subscriptions = new Subscriptions()
+  /** When the last pause ended. */
+  #resumedMs = -Infinity
+  /** When the last pause ended that was long enough to be a hang. */
+  #wokeMs = -Infinity
 
   constructor(options: TrackerOptions) {
     this.#options = options
     this.report = new ClientsReport(options)
-    this.#ticker = new Ticker(options.clock, () => this.#tick())
+    this.#alarm = options.pauses.alarm(() => this.#tick())
     this.#repetitions = new RepetitionPolicy(options, matches => this.#repeat(matches))
   }
 
   start(): void {
-    const { responder, membership, lifecycle, services, announcedServices, successorLimitMs } = this.#options
+    const { responder, membership, lifecycle, pauses, services, announcedServices, successorLimitMs } = this.#options
     this.#subscriptions.add(
       responder.onClaim(({ mac }) => this.#noteClaim(membership.speakerOf?.(mac))),
       responder.onPreviousOwnerLost(node => {
@@ -71,16 +76,17 @@ export class ClientTracker implements Task {
       }),
       membership.subscribe(event => this.#followMember(event)),
       lifecycle.onAnnounceAgain(() => this.#announceAgain()),
+      pauses.subscribe(pauseMs => this.#notePause(pauseMs)),
       services.subscribe(({ kind, object }) => {
         if (kind === 'deleted') this.#set(objectKey(object.metadata), HERE)
       }),
     )
-    if (successorLimitMs > 0) this.#ticker.restart()
+    if (successorLimitMs > 0) this.#scheduleTick()
   }
 
   stop(): void {
     this.#subscriptions.end()
-    this.#ticker.stop()
+    this.#alarm.set(undefined)
   }
 
   of(service: string): Clients {
@@ -93,8 +99,7 @@ export class ClientTracker implements Task {
 
   /** When this node woke from a hang; undefined unless that was a moment ago. */
   get wokeMs(): number | undefined {
-    const { wokeMs } = this.#ticker
-    return this.#options.clock.monotonic() - wokeMs < DURATIONS.waking ? wokeMs : undefined
+    return this.#options.clock.monotonic() - this.#wokeMs < DURATIONS.waking ? this.#wokeMs : undefined
   }
 
   tookOverInHang(node: string): boolean {
@@ -150,7 +155,7 @@ export class ClientTracker implements Task {
       this.#timed.delete(service)
       return
     }
-    if (this.#subscriptions.isActive && this.#timed.size === 0) this.#ticker.restart()
+    if (this.#subscriptions.isActive && this.#timed.size === 0) this.#scheduleTick()
     this.#timed.add(service)
   }
 
@@ -181,14 +186,26 @@ export class ClientTracker implements Task {
     return moves
   }
 
-  #tick(): boolean {
+  #scheduleTick(): void {
+    this.#alarm.set(this.#options.clock.monotonic() + DURATIONS.tick)
+  }
+
+  /** Where clients may stay with a successor, ticks never end, because only an overdue alarm shows a hang. */
+  #tick(): void {
+    this.#scheduleTick()
     this.send([...this.#timed], { kind: 'tick' })
-    if (this.#timed.size > 0) this.#repetitions.tick([...this.#moves().values()], this.#ticker.resumedMs)
-    return this.#timed.size > 0 || this.#options.successorLimitMs > 0
+    if (this.#timed.size > 0) this.#repetitions.tick([...this.#moves().values()], this.#resumedMs)
+    if (this.#timed.size === 0 && this.#options.successorLimitMs === 0) this.#alarm.set(undefined)
+  }
+
+  #notePause(pauseMs: number): void {
+    const nowMs = this.#options.clock.monotonic()
+    if (pauseMs >= DURATIONS.pause) this.#resumedMs = nowMs
+    if (pauseMs >= DURATIONS.hang) this.#wokeMs = nowMs
   }
 
   #noteClaim(speaker: string | undefined): void {
-    this.#ticker.detectPause()
+    this.#options.pauses.detect()
     if (speaker === undefined || this.wokeMs === undefined || this.tookOverInHang(speaker)) return
     this.#claimedMs.set(speaker, this.#options.clock.monotonic())
     this.passRequests.notify()
@@ -197,7 +214,7 @@ export class ClientTracker implements Task {
   #followMember({ kind, node }: MemberEvent): void {
     const { membership, announcedServices } = this.#options
     if (kind === 'NodeUpdate') return
-    this.#ticker.wokeMs = -Infinity // claims no longer prove where the clients are
+    this.#wokeMs = -Infinity // claims no longer prove where the clients are
     const hasDied = kind === 'NodeLeave' && membership.livenessOf(node) === 'dead'
     if (kind === 'NodeJoin') this.#repetitions.memberJoined(node)
     else this.#repetitions.memberLost(node, hasDied)
