@@ -23,20 +23,17 @@ export class Adoption {
    * Assigns the held addresses again if the status has never shown them: the cache is behind. Otherwise somebody
    * emptied the status.
    */
-  retake(request: FamilyRequest | AllocationRefusal): boolean {
+  retake(request: FamilyRequest | AllocationRefusal): void {
     const { key } = this.#service
     const held = this.#allocator.allocationOf(key)
-    if (held === undefined) return false
+    if (held === undefined) return
     const unseen =
       held.confirmed || request instanceof AllocationRefusal
         ? []
         : inRequestedFamilies(held.addresses, request, this.#service)
-    if (unseen.length === 0 || this.#allocator.assign(this.#service, unseen) instanceof AllocationRefusal) {
+    if (unseen.length === 0 || this.#allocator.assign(this.#service, unseen) instanceof AllocationRefusal)
       this.#allocator.release(key)
-      return false
-    }
-    this.#result.assigned(unseen)
-    return true
+    else this.#result.assigned(unseen)
   }
 
   /** Returns no address if the status has an impossible combination of them. */

@@ -11,6 +11,7 @@ import { holdersWithoutLease } from './leases.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
+import { RejoinWaits } from './rejoin-waits.ts'
 import { RememberedAddresses } from './remembered-addresses.ts'
 import type { FamilyRequest } from './request.ts'
 import { mayRefuseHolders, samePool, sameUse } from './same-pool.ts'
@@ -64,6 +65,7 @@ export class Allocator {
   readonly waiting = new WaitingServices()
   readonly remembered = new RememberedAddresses()
   readonly sharingKeys = new SharingKeys()
+  readonly rejoinWaits: RejoinWaits
   #states = new Map<string, PoolState>()
   #table = new PoolTable([])
   #candidates: Candidates = { pinned: [], open: [] }
@@ -72,9 +74,10 @@ export class Allocator {
   readonly #touched = new Set<string>()
   readonly #now: () => number
 
-  /** `now` returns monotonic milliseconds. Only quarantine uses it. */
+  /** `now` returns monotonic milliseconds. Only quarantine and `rejoinWaits` use it. */
   constructor(now: () => number = () => 0) {
     this.#now = now
+    this.rejoinWaits = new RejoinWaits(now)
   }
 
   /** In the order in which they are tried. */
@@ -144,7 +147,7 @@ export class Allocator {
       const known = before.get(pool.name)
       const use = uses.get(pool) ?? []
       const same = known !== undefined && samePool(known.pool, pool) && sameUse(known.clusterUse, use)
-      this.#states.set(pool.name, same ? known : new PoolState(pool, use, this.#leases))
+      this.#states.set(pool.name, same ? known : new PoolState(pool, use, this.#leases, this.rejoinWaits))
     }
     const states = [...this.#states.values()]
     this.#table = new PoolTable(states)
@@ -207,7 +210,9 @@ export class Allocator {
   ): Place[] | AllocationRefusal {
     const places = this.#table.placesOf(addresses)
     if (places === undefined) return notInOnePool(this.#table, addresses)
-    const held = this.#held.get(service.key)?.places[0]?.state
+    const wait = this.rejoinWaits.of(service.key)
+    const left = wait?.isProven ? this.#states.get(wait.pool) : undefined
+    const held = this.#held.get(service.key)?.places[0]?.state ?? left
     return objectionTo({ service, holding, addresses, places, restored, held }) ?? places
   }
 
@@ -233,6 +238,12 @@ export class Allocator {
   #contest(key: string): void {
     this.#held.get(key)!.contested = true
     this.waiting.tryAgain(key)
+  }
+
+  /** After a restore, treats the Service as if it had been `before` until now: the current sharing rule applies. */
+  noteChange(before: Service): void {
+    const held = this.#held.get(before.key)
+    if (held !== undefined && !sameHolding(held, holdingOf(before))) held.contested = true
   }
 
   /** The status now shows the addresses that the Service holds. */
@@ -284,6 +295,14 @@ export class Allocator {
   wait(service: Service, needs: AllocationRefusal['needs']): void {
     if (needs.length === 0) this.waiting.forget(service.key)
     else this.waiting.add(service, holdingOf(service), needs)
+  }
+
+  /** The Service no longer waits to share an address again, and gives up the place that it kept in a quota. */
+  endRejoinWait(key: string, mayWaitAgain: boolean): void {
+    const wait = this.rejoinWaits.of(key)
+    const state = wait && this.#states.get(wait.pool)
+    if (state?.pool.quotas !== undefined) this.#openAny(state)
+    this.rejoinWaits.end(key, mayWaitAgain)
   }
 
   #record(held: Held): Allocation {

@@ -130,7 +130,8 @@ export class Assignment {
 
   /** A Service that is losing one of two families moves to a pool that has both. One that only had one family stays. */
   #moveWithBoth(request: FamilyRequest): Allocation | undefined {
-    if (!hasBothFamilies(shownIngress(this.#service))) return undefined
+    const waitedFor = this.#allocator.rejoinWaits.of(this.#service.key)?.addresses
+    if (!hasBothFamilies(waitedFor ?? shownIngress(this.#service))) return undefined
     const chosen = selectAddresses(this.#allocator, this.#service, request)
     if (chosen instanceof AllocationRefusal || !hasBothFamilies(chosen)) return undefined
     const assigned = this.#allocator.assign(this.#service, chosen)

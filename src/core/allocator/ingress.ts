@@ -12,6 +12,10 @@ export function hasBothFamilies(addresses: readonly (Address | undefined)[]): bo
   return new Set(addresses.flatMap(address => address?.family ?? [])).size > 1
 }
 
+export function without(addresses: readonly Address[], others: readonly Address[]): Address[] {
+  return addresses.filter(address => !others.some(other => sameAddress(address, other)))
+}
+
 /** The current addresses of the families that the Service still requests. */
 export function inRequestedFamilies(
   current: readonly Address[],

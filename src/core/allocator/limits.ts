@@ -39,10 +39,11 @@ function refusal(reason: Reason, needs: Need[] = []): AllocationRefusal {
 }
 
 /** Undefined if the namespace may have one more Service in the pool. */
-export function quotaReason({ pool, byNamespace }: PoolState, { namespace }: Service): Reason | undefined {
+export function quotaReason({ pool, byNamespace, rejoinWaits }: PoolState, service: Service): Reason | undefined {
+  const { namespace } = service
   const quota = pool.quotas?.get(namespace) ?? pool.quotas?.get('*')
   if (quota === undefined) return undefined
-  const held = byNamespace.get(namespace) ?? 0
+  const held = (byNamespace.get(namespace) ?? 0) + rejoinWaits.placesKept(pool.name, service)
   if (held < quota) return undefined
   const message = `quota of namespace ${quote(namespace)} reached (${held}/${quota} services)`
   return poolReason(pool, 'quotaReached', message, 'metadata.annotations[metallb.io/quotas]')

@@ -24,7 +24,7 @@ export interface Assignment {
   readonly places: readonly Place[]
   /** The status already shows the addresses. The older sharing rule applies, and reservations and quotas do not. */
   readonly restored: boolean
-  /** The pool of the Service's current addresses. */
+  /** The pool in whose quota the Service has a place already. */
   readonly held: PoolState | undefined
 }
 

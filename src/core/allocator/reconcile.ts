@@ -8,9 +8,11 @@ import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
 import { withHostParts } from './host-parts.ts'
 import { inRequestedFamilies, shownIngress } from './ingress.ts'
+import { lastIpsOf } from './last-addresses.ts'
 import { graceReasons, missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
+import { Rejoining } from './rejoining.ts'
 import {
   type FamilyRequest,
   familyRequestOf,
@@ -29,6 +31,11 @@ export interface ReconcileOptions {
   readonly keepUntilReplaced?: boolean
   /** How long addresses of a missing pool are kept, as the end of a sentence. Default: they are released at once. */
   readonly keepWithoutPool?: string
+  /**
+   * A Service that loses a shared address waits to share it again, and the caller reconciles it after `waitMs`.
+   * Default: the result is the one after that wait.
+   */
+  readonly waitToShare?: boolean
   /** A hint for the message when there are no pools. */
   readonly noPoolsHint?: string
 }
@@ -42,7 +49,9 @@ export function reconcileService(
   options: ReconcileOptions = {},
 ): AllocationResult {
   const result = new Reconciliation(allocator, service, options).run()
-  if (allocator.allocationOf(service.key) === undefined) allocator.remembered.add(service)
+  const hasAddress = allocator.allocationOf(service.key) !== undefined
+  if (!hasAddress) allocator.remembered.add(service)
+  if (result.waitMs === undefined) allocator.endRejoinWait(service.key, hasAddress)
   return result
 }
 
@@ -55,6 +64,7 @@ class Reconciliation {
   readonly #options: ReconcileOptions
   readonly #result: ResultBuilder
   readonly #adoption: Adoption
+  readonly #rejoining: Rejoining
   readonly #assignment: Assignment
 
   constructor(allocator: Allocator, stored: Service, options: ReconcileOptions) {
@@ -65,12 +75,13 @@ class Reconciliation {
     this.#options = options
     this.#result = new ResultBuilder(allocator, stored)
     this.#adoption = new Adoption(allocator, service, this.#result)
+    this.#rejoining = new Rejoining(allocator, service, this.#result)
     this.#assignment = new Assignment(allocator, service, this.#result)
   }
 
   run(): AllocationResult {
     const service = this.#service
-    const { keepWithoutPool, noPoolsHint } = this.#options
+    const { keepWithoutPool, noPoolsHint, waitToShare = false } = this.#options
     const missing = keepWithoutPool && missingPool(this.#allocator, this.#stored)
     if (missing) return this.#waitForPool(`${missing}: the service keeps it ${keepWithoutPool}`)
     this.#result.reasons.push(...graceReasons(this.#allocator, this.#stored))
@@ -78,12 +89,22 @@ class Reconciliation {
     if (unserved !== undefined) return this.#clear(unserved.result, unserved.reason)
     const request = familyRequestOf(service)
     const shown = shownIngress(service)
-    if (shown.length === 0)
-      return this.#adoption.retake(request) ? this.#keep(request) : this.#assignment.allocate(request)
-    const current = this.#adoption.validFamilies(shown)
-    if (request instanceof AllocationRefusal) return this.#unknownFamily(request)
-    this.#adoption.adopt(inRequestedFamilies(current, request, service), request)
-    return this.#keep(request)
+    if (shown.length === 0) this.#adoption.retake(request)
+    else {
+      const current = this.#adoption.validFamilies(shown)
+      if (request instanceof AllocationRefusal) return this.#unknownFamily(request)
+      this.#adoption.adopt(inRequestedFamilies(current, request, service), request)
+    }
+    const waitMs = this.#rejoining.attempt(request, waitToShare)
+    if (waitMs > 0) return this.#waitToShare(waitMs)
+    const hasNone = shown.length === 0 && this.#allocator.allocationOf(service.key) === undefined
+    return hasNone ? this.#assignment.allocate(request) : this.#keep(request)
+  }
+
+  /** The Service keeps the addresses that are not in dispute, and its record still names all. */
+  #waitToShare(waitMs: number): AllocationResult {
+    const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
+    return { ...this.#result.build(held, 'success'), lastIps: lastIpsOf(this.#stored, []), waitMs }
   }
 
   /** Leaves the status as it is. Addresses that a pool contains are assigned already. */

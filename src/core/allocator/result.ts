@@ -46,5 +46,7 @@ export interface AllocationResult {
   readonly reasons: readonly Reason[]
   /** What has to become free for the Service to get what it lacks. */
   readonly needs: readonly Need[]
+  /** Present while the Service waits to share an address again: when to reconcile it at the latest. */
+  readonly waitMs?: number
   readonly result: 'success' | 'error, no retry'
 }

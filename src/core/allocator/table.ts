@@ -2,6 +2,7 @@ import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
 import { hasOnlyNodeAddresses, type UsedPart } from './cluster-use.ts'
 import type { KnownLeases } from './known-leases.ts'
+import type { RejoinWaits } from './rejoin-waits.ts'
 import { Space } from './space.ts'
 
 /** A pool with its addresses and their users. */
@@ -12,13 +13,16 @@ export class PoolState {
   readonly spaces: Readonly<Record<Family, Space>>
   /** The DHCP leases of all pools. */
   readonly leases: KnownLeases
+  /** The Services of all pools that wait to share an address again. */
+  readonly rejoinWaits: RejoinWaits
   /** The number of Services with an address of the pool. */
   services = 0
   /** The same by namespace, in pools with quotas. */
   readonly byNamespace = new Map<string, number>()
 
-  constructor(pool: Pool, clusterUse: readonly UsedPart[], leases: KnownLeases) {
+  constructor(pool: Pool, clusterUse: readonly UsedPart[], leases: KnownLeases, rejoinWaits: RejoinWaits) {
     this.leases = leases
+    this.rejoinWaits = rejoinWaits
     this.pool = pool
     this.clusterUse = clusterUse
     const space = (family: Family) => {

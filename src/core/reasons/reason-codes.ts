@@ -50,6 +50,7 @@ export type AllocationCode =
   | 'usedByCluster'
   | 'waitingForLease'
   | 'waitingForPool'
+  | 'waitingToShare'
 
 /** Why a node announces a Service, or does not. */
 export type AnnouncementCode =

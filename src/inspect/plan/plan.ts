@@ -50,7 +50,13 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   return runAtOnce(planSteps(cluster, options, new Winners(options.hash)))
 }
 
-export function* planSteps(cluster: Cluster, options: ExplainOptions, winners: Winners): Steps<Plan> {
+/** `earlier` is the cluster before a change. */
+export function* planSteps(
+  cluster: Cluster,
+  options: ExplainOptions,
+  winners: Winners,
+  earlier?: Cluster,
+): Steps<Plan> {
   const parsed = parsedConfig(cluster.snapshot)
   if ('problems' in parsed)
     return { kind: 'invalid configuration', problems: [...parsed.problems, ...misplacedProblems(cluster)] }
@@ -59,7 +65,14 @@ export function* planSteps(cluster: Cluster, options: ExplainOptions, winners: W
   const used = addressesInUse(cluster, lbClass)
   const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
   yield
-  const prediction = predict(config.pools, used, before, lbClass, knownLeases(cluster))
+  const prediction = predict(
+    config.pools,
+    used,
+    before,
+    lbClass,
+    knownLeases(cluster),
+    earlier?.services.map(parseService),
+  )
   yield
   const state = clusterStateOf(cluster, config, prediction.services, options)
   const planner = new Layer2Planner(state)

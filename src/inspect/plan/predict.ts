@@ -20,19 +20,24 @@ export interface Prediction {
   readonly outcomes: ReadonlyMap<string, Pick<AllocationResult, 'reasons' | 'events'>>
 }
 
-/** `used`: addresses that the cluster itself uses. `leases`: those of DHCP, if they are known. */
+/**
+ * `used`: addresses that the cluster itself uses. `leases`: those of DHCP, if they are known. `earlier`: the Services
+ * before a change. A running controller judges changed Services more strictly than it judges any after a start.
+ */
 export function predict(
   pools: readonly Pool[],
   used: readonly UsedRange[],
   services: readonly Service[],
   lbClass: string,
   leases?: readonly KnownLease[],
+  earlier: readonly Service[] = [],
 ): Prediction {
   const allocator = new Allocator()
   allocator.setPools(pools, used)
   if (leases !== undefined) allocator.setLeases(leases)
   const ours = services.filter(service => handlesClass(service, lbClass))
   restoreAllocations(allocator, ours)
+  for (const service of earlier) allocator.noteChange(service)
   const current = new Map(services.map(service => [service.key, service]))
   const outcomes = new Map<string, Pick<AllocationResult, 'reasons' | 'events'>>()
   const run = (key: string) => {

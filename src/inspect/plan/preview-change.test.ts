@@ -33,12 +33,28 @@ function planned(...args: Parameters<typeof preview>) {
   return found
 }
 
+/** Two Services on one address, after a change to both. */
+function sharers(key: string, spec: object = {}, udpNamespace = 'default'): KubeObject[] {
+  const annotations = { 'metallb.io/allow-shared-ip': key }
+  const udp = service('udp', '192.0.2.10', { ports: [{ port: 80, protocol: 'UDP' }], ...spec })
+  return [
+    withMetadata(service('tcp', '192.0.2.10', spec), { annotations, namespace: 'default' }),
+    withMetadata(udp, { annotations, namespace: udpNamespace }),
+  ]
+}
+const LOCAL = { externalTrafficPolicy: 'Local', selector: { app: 'game' } }
+const UDP_MOVES = 'udp addresses moves: 192.0.2.10 -> 192.0.2.11'
+
 const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...lines: string[]][] = [
   [
     'the same Service again',
     TODAY,
     [service('web', undefined, { clusterIPs: undefined, ipFamilyPolicy: 'SingleStack' })],
   ],
+  ['a new key on all sharers', [BLUE, ...sharers('old')], sharers('new')],
+  ['a new key on one sharer', [BLUE, ...sharers('old')], sharers('new').slice(0, 1), UDP_MOVES],
+  ['policy Local on all sharers', [BLUE, ...sharers('k')], sharers('k', LOCAL)],
+  ['policy Local on sharers in two namespaces', [BLUE, ...sharers('k', {}, 'x')], sharers('k', LOCAL, 'x'), UDP_MOVES],
   ['a deleted advertisement', TODAY, [deleted(advertisement)], 'web layer2 loses: 192.0.2.10@n1 ->'],
   ['a peer', TODAY, [peer('tor'), routed({})], 'web bgp gains: -> 192.0.2.10/32@n1'],
   ['an advertisement without a peer', TODAY, [routed({})]],

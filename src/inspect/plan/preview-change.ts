@@ -57,7 +57,7 @@ export function* previewSteps(
   const objects = objectsOf({ ...today.cluster, snapshot, endpointSlices }, namespace)
   const changed = sameUnknowns(given, clusterOf(withChange(objects, located), namespace))
   const { cluster, assumptions } = withAssumptions(changed, given)
-  const plan = yield* planSteps(cluster, options, winners)
+  const plan = yield* planSteps(cluster, options, winners, today.cluster)
   if (plan.kind !== 'plan') return { ...plan, before: false }
   const all = new Set([...assumedToday, ...assumptions, ...namespaceAssumptions(changed), ...ignoredEndpoints(change)])
   if (!snapshot.nodes?.length && !cluster.snapshot.nodes?.length && change.some(isOurs))

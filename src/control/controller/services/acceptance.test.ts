@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { services } from '../../../api/index.ts'
+import { REJOIN_WAIT_MS } from '../../../core/allocator/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { DUAL, pin, poolOf, ServiceSetup, V6 } from '../../../testing/controller/service-setup.ts'
@@ -525,7 +526,9 @@ const sharing: Example[] = [
       await setup.put('A', { key: 'k' })
       await setup.put('B', { key: 'k', ports: ['TCP/443'] })
       await setup.put('B', { key: 'k2' })
-      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), assigned('10.0.0.2'))
+      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), 'Warning WaitingToShare')
+      await setup.advance(REJOIN_WAIT_MS)
+      setup.expectEvents('B', assigned('10.0.0.2'))
       setup.expectAddresses({ B: '10.0.0.2' })
     },
   ],
@@ -536,13 +539,9 @@ const sharing: Example[] = [
       await setup.put('A', { key: 'k' })
       await setup.put('B', { key: 'k', ports: ['TCP/443'] })
       await setup.put('B', { local: 'b' })
-      setup.expectEvents(
-        'B',
-        assigned('10.0.0.1'),
-        cleared('B', clash('d/B', 'd/A')),
-        assigned('10.0.0.2'),
-        'Warning sharingSplit d/A has the same sharing key',
-      )
+      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), 'Warning WaitingToShare')
+      await setup.advance(REJOIN_WAIT_MS)
+      setup.expectEvents('B', assigned('10.0.0.2'), 'Warning sharingSplit d/A has the same sharing key')
     },
   ],
   [

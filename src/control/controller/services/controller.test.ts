@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ServiceResource, services } from '../../../api/index.ts'
+import { REJOIN_WAIT_MS } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { type Change, KubeError } from '../../../ports/index.ts'
 import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
@@ -228,6 +229,7 @@ test('Services with policy Local that share by an older rule keep doing so until
   await setup.setPools(p24)
   setup.expectAddresses({ A: '10.0.0.9', 'n2/B': '10.0.0.9' })
   await setup.put('n2/B', { ports: ['TCP/444'] })
+  await setup.advance(REJOIN_WAIT_MS)
   setup.expectAddresses({ A: '10.0.0.9', 'n2/B': '10.0.0.0' })
 })
 

@@ -172,7 +172,8 @@ export class ServiceController implements Task, UsageSource {
   #optionsFor(service: Service): ReconcileOptions {
     const { keepUntilReplaced, configMaps } = this.#options
     const noPoolsHint = this.allocator.hasPools ? undefined : oldConfigurationHint(configMaps?.list() ?? [])
-    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.termOf(recordOf(service, 'pool')), noPoolsHint }
+    const keepWithoutPool = this.#gracePeriods.termOf(recordOf(service, 'pool'))
+    return { keepUntilReplaced, keepWithoutPool, noPoolsHint, waitToShare: true }
   }
 
   /** Whether this process leads. While it does not, it follows the Services but writes nothing. */

@@ -119,12 +119,13 @@ export class ServiceReconciler {
   }
 
   async #decide(resource: ServiceResource, own: boolean): Promise<'done' | 'retry'> {
-    const { options, errors, decided } = this.#context
+    const { options, errors, decided, requeue } = this.#context
     const { log } = options
     const service = parseService(resource)
     const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service))
     this.allocator.wait(service, outcome.needs)
     const { key, type } = service
+    if (outcome.waitMs !== undefined) requeue(key, outcome.waitMs)
     const served = outcome.condition?.allocated === true && !this.allocator.waiting.has(key)
     if (served || type !== 'LoadBalancer') this.withoutAddress.delete(key)
     else this.withoutAddress.add(key)
@@ -219,6 +220,7 @@ export class ServiceReconciler {
     this.#backfill.forget(key)
     this.allocator.waiting.forget(key)
     this.allocator.remembered.forget(key)
+    this.allocator.endRejoinWait(key, true)
     this.withoutAddress.delete(key)
   }
 }

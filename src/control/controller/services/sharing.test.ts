@@ -1,6 +1,7 @@
 /** Sharing between tenants: what a refusal tells, and who keeps an address when sharing ends. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { REJOIN_WAIT_MS } from '../../../core/allocator/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { MAX_QUOTED } from '../../../core/text/excerpt.ts'
 import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/controller/service-setup.ts'
@@ -47,19 +48,20 @@ test('a refusal does not show which labels a pool requires', async () => {
   assert.doesNotMatch(toldTo(setup, 'A'), /hidden/)
 })
 
-const endings: [string, ServiceFields][] = [
-  ['changes its key', { key: 'new' }],
-  ['removes its key', { key: undefined }],
-  ['changes its traffic policy', { local: 'web' }],
-  ['takes the port of the other', { ports: ['TCP/80', 'TCP/443'] }],
+const endings: [what: string, change: ServiceFields, waitMs: number][] = [
+  ['changes its key', { key: 'new' }, REJOIN_WAIT_MS],
+  ['removes its key', { key: undefined }, 0],
+  ['changes its traffic policy', { local: 'web' }, REJOIN_WAIT_MS],
+  ['takes the port of the other', { ports: ['TCP/80', 'TCP/443'] }, 0],
 ]
-for (const [what, change] of endings) {
+for (const [what, change, waitMs] of endings) {
   const expected = { owner: '10.0.0.1', 'other/guest': '10.0.0.2' }
 
   for (const conditions of [true, false])
     test(`the first Service keeps the address when it ${what}, conditions ${conditions ? 'on' : 'off'}`, async () => {
       const setup = await shared({ conditions })
       await setup.put('owner', change)
+      await setup.advance(waitMs)
       setup.expectAddresses(expected)
     })
 
@@ -67,12 +69,14 @@ for (const [what, change] of endings) {
     const setup = await shared()
     await restart(setup)
     await setup.put('owner', change)
+    await setup.advance(waitMs)
     setup.expectAddresses(expected)
   })
 
   test(`the first Service keeps the address when it ${what} while no controller runs`, async () => {
     const setup = await shared()
     await restart(setup, () => setup.write('owner', change))
+    await setup.advance(waitMs)
     setup.expectAddresses(expected)
   })
 }
@@ -80,6 +84,7 @@ for (const [what, change] of endings) {
 test('the first Service keeps the address when it changes its key and requests a second one', async () => {
   const setup = await shared()
   await setup.put('owner', { key: 'new', cluster: DUAL, policy: 'RequireDualStack', ips: '10.0.0.1,fd00::5' })
+  await setup.advance(REJOIN_WAIT_MS)
   setup.expectAddresses({ owner: '10.0.0.1 fd00::5', 'other/guest': '10.0.0.2' })
 })
 
@@ -99,6 +104,7 @@ test('when the first Service is gone, the second comes before the third', async 
   await setup.remove('first')
   await restart(setup)
   await setup.put('second', { key: 'new' })
+  await setup.advance(REJOIN_WAIT_MS)
   setup.expectAddresses({ second: '10.0.0.1', third: '10.0.0.2' })
 })
 
@@ -109,6 +115,7 @@ test('only a Service that has joined an address has the condition that says so',
   assert.deepEqual(types('owner'), [])
   assert.deepEqual(types('other/guest'), ['metallb.io/JoinedIPv4Address'])
   await setup.put('other/guest', { key: 'own' })
+  await setup.advance(REJOIN_WAIT_MS)
   assert.deepEqual(types('other/guest'), [])
 })
 

@@ -1,0 +1,96 @@
+/**
+ * Services that share an address are changed one after another, so for a moment their keys or traffic policies differ.
+ * The later one loses the address then, as in any conflict. But it takes no other for a while, and so can come back.
+ */
+import { type Address, formatAddress } from '../ip/index.ts'
+import type { Service } from '../kubernetes/service.ts'
+import type { Reason } from '../reasons/reason.ts'
+import type { Allocator } from './allocator.ts'
+import { inRequestedFamilies, shownIngress, without } from './ingress.ts'
+import { AllocationRefusal } from './refusal.ts'
+import { type FormerAllocation, REJOIN_WAIT_MS } from './rejoin-waits.ts'
+import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
+import type { ResultBuilder } from './result-builder.ts'
+import { shareKeyOf } from './share.ts'
+
+/** Brings one Service back to the shared address that it has lost, or lets it wait for that. */
+export class Rejoining {
+  readonly #allocator: Allocator
+  readonly #service: Service
+  readonly #result: ResultBuilder
+
+  constructor(allocator: Allocator, service: Service, result: ResultBuilder) {
+    this.#allocator = allocator
+    this.#service = service
+    this.#result = result
+  }
+
+  /** Returns for how many more milliseconds the Service must get no other address, or 0. */
+  attempt(request: FamilyRequest | AllocationRefusal, mayWait: boolean): number {
+    if (request instanceof AllocationRefusal || shareKeyOf(this.#service).sharing === '') return 0
+    const former = this.#formerAllocation()
+    if (former === undefined || this.#requestsOther(former)) return 0
+    const wanted = inRequestedFamilies(former.addresses, request, this.#service)
+    const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
+    const lost = without(wanted, held)
+    const hasMoved = without(held, wanted).length > 0
+    if (lost.length === 0 || hasMoved) return 0
+
+    const checked = this.#allocator.check(this.#service, wanted)
+    if (!(checked instanceof AllocationRefusal)) {
+      // A record grants nothing, so without proof automatic choice decides. It prefers the last address too.
+      if (former.isProven) this.#rejoin(wanted)
+      return 0
+    }
+    if (!checked.reasons.every(mayEndWithSameChange)) return 0
+    const reason = waitReason(this.#result.shown(lost))
+    if (!mayWait) {
+      this.#result.reasons.push(reason)
+      return 0
+    }
+    const waitMs = this.#allocator.rejoinWaits.wait(this.#service.key, { ...former, holdsNone: held.length === 0 })
+    if (waitMs > 0) this.#reportWait(reason, checked)
+    return waitMs
+  }
+
+  /** After a restart of the controller, the record of the last addresses is all that is known. */
+  #formerAllocation(): FormerAllocation | undefined {
+    const known = this.#allocator.rejoinWaits.of(this.#service.key)
+    if (known !== undefined) return known
+    const addresses = this.#allocator.remembered.of(this.#service)
+    const pool = addresses[0] && this.#allocator.poolAt(addresses[0])
+    if (pool === undefined) return undefined
+    const shown = shownIngress(this.#service).filter(address => address !== undefined)
+    return { addresses, pool: pool.name, isProven: without(addresses, shown).length === 0 }
+  }
+
+  #requestsOther({ addresses, pool }: FormerAllocation): boolean {
+    const requested = requestedAddresses(this.#service)
+    if (requested instanceof AllocationRefusal || without(requested, addresses).length > 0) return true
+    return (requestedPool(this.#service) ?? pool) !== pool
+  }
+
+  #rejoin(addresses: readonly Address[]): void {
+    const assigned = this.#allocator.assign(this.#service, addresses)
+    if (!(assigned instanceof AllocationRefusal)) this.#result.assigned(addresses)
+  }
+
+  #reportWait(reason: Reason, { text, logText, reasons, needs }: AllocationRefusal): void {
+    const message = `${reason.message}: ${text}`
+    this.#result.event({ type: 'Warning', reason: 'WaitingToShare', message, lasts: true })
+    this.#result.log('info', { event: 'waitingToShare', error: logText, msg: reason.message })
+    this.#result.refused('WaitingToShare', new AllocationRefusal(message, [], needs))
+    this.#result.reasons.push(reason, ...reasons)
+  }
+}
+
+/** A missing key, a common port or a pool's limit keeps Services apart even if all get the same change. */
+function mayEndWithSameChange({ code }: Reason): boolean {
+  return code === 'sharingKeyDiffers' || code === 'backendsDiffer'
+}
+
+function waitReason(lost: readonly Address[]): Reason {
+  const addresses = lost.map(formatAddress).join(', ')
+  const message = `the service waits up to ${REJOIN_WAIT_MS / 1000}s to share ${addresses} again, and takes no other`
+  return { code: 'waitingToShare', message }
+}
