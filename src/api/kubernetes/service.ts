@@ -3,6 +3,7 @@ import { type Family, parseAddress } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import {
   type CopyState,
+  type Ingress,
   type IPFamilyPolicy,
   JOINED_CONDITIONS,
   type RecordName,
@@ -76,12 +77,16 @@ export function parseService(resource: ServiceResource): Service {
     localTrafficPolicy: spec.externalTrafficPolicy === 'Local',
     selector: spec.selector ?? {},
     loadBalancerIP: spec.loadBalancerIP ?? '',
-    ingress: (status.loadBalancer?.ingress ?? []).map(({ ip = '' }) => ({ text: ip, address: parseAddress(ip) })),
+    ingress: (status.loadBalancer?.ingress ?? []).map(parseIngress),
     ...(spec.healthCheckNodePort && { healthCheckNodePort: spec.healthCheckNodePort }),
     ...(spec.externalIPs && { externalIPs: spec.externalIPs }),
     ...(joined && { joined }),
     ...(records && { records }),
   }
+}
+
+function parseIngress({ ip = '', ipMode }: IngressResource): Ingress {
+  return { text: ip, address: parseAddress(ip), ...(ipMode === 'Proxy' && { hasProxyMode: true }) }
 }
 
 export function recordsOf({ metadata, status }: ServiceResource): ServiceRecords {

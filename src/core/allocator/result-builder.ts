@@ -1,4 +1,4 @@
-import { type Address, formatAddress } from '../ip/index.ts'
+import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
 import { isDeprecatedAnnotation } from '../kubernetes/annotation-names.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
@@ -69,6 +69,7 @@ export class ResultBuilder {
     const pool = held?.pool
     const changed = pool !== recordOf(this.#service, 'pool') || !shows(this.#service, addresses)
     if (changed) this.#warnDeprecated()
+    const resetsIpMode = this.#checkIpMode(addresses)
     const [events, logs, reasons, needs] = [this.#events, this.#logs, this.reasons, this.#needs]
     return {
       addresses,
@@ -76,6 +77,7 @@ export class ResultBuilder {
       pool,
       lastIps: lastIpsOf(this.#service, addresses),
       changed,
+      resetsIpMode,
       condition: this.#verdictOn(addresses, pool),
       events,
       logs,
@@ -83,6 +85,17 @@ export class ResultBuilder {
       needs,
       result,
     }
+  }
+
+  /** Returns whether another program has set `ipMode: Proxy` on one of the addresses, and reports the reset. */
+  #checkIpMode(addresses: readonly Address[]): boolean {
+    const proxied = this.#service.ingress.flatMap(({ address, hasProxyMode }) => (hasProxyMode && address) || [])
+    const kept = proxied.filter(address => addresses.some(other => sameAddress(address, other)))
+    if (kept.length === 0) return false
+    const message = `Reset ipMode Proxy of ${quoteAddresses(kept)}, with which kube-proxy does not forward the traffic`
+    this.event({ type: 'Warning', reason: 'IPModeReset', message, lasts: true })
+    this.log('warn', { event: 'ipModeReset', msg: message })
+    return true
   }
 
   /** A Service keeps an address that has a warning. The condition repeats warnings about addresses. */

@@ -40,6 +40,8 @@ export interface AllocationResult {
   readonly condition: AllocationCondition | undefined
   /** Whether the Service's addresses or its recorded pool have to change. */
   readonly changed: boolean
+  /** Whether `ipMode: Proxy` has to be removed from an address that stays in the status. */
+  readonly resetsIpMode: boolean
   readonly events: readonly ServiceEvent[]
   readonly logs: readonly ServiceLog[]
   /** Why the Service has this address or none, one reason for each step or pool. */

@@ -15,6 +15,8 @@ export interface Ingress {
   readonly text: string
   /** Absent if the text is not an address. */
   readonly address?: Address
+  /** `ipMode` is `Proxy`, so kube-proxy does not forward packets for the address. */
+  readonly hasProxyMode?: true
 }
 
 export interface Service {

@@ -14,6 +14,8 @@ import {
   metallbctl,
   node,
   plan,
+  reach,
+  rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { commandsOf, install, startRouter } from '../../framework/kubernetes/installation.ts'
@@ -22,7 +24,7 @@ import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { answersAlone } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
-import { WEB_CONTAINER, webServers, workloadYaml } from '../../framework/workloads/index.ts'
+import { poolYaml, resourceYaml, WEB_CONTAINER, webServers, workloadYaml } from '../../framework/workloads/index.ts'
 
 const RELEASE = releaseAt('6a136a20')
 const GUIDE = 'docs/guide/shared-address.md'
@@ -54,6 +56,24 @@ const inDefault = (...args: string[]) => kubectl(...args, '--namespace=default')
 
 function routed(service: string): string {
   return `${service.replace('name: ', 'name: routed-')}  loadBalancerIP: ${ROUTED}\n`
+}
+
+const GAME = '192.168.10.230'
+
+function gameService(protocol: 'TCP' | 'UDP', key: string, externalTrafficPolicy: string): string {
+  const annotations = { 'metallb.io/allow-shared-ip': key, 'metallb.io/address-pool': 'games' }
+  const ports = [{ port: 80, protocol, targetPort: 8080 }]
+  return stringify({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: `game-${protocol.toLowerCase()}`, namespace: 'default', annotations },
+    spec: { type: 'LoadBalancer', externalTrafficPolicy, selector: { app: 'web' }, ports },
+  })
+}
+
+async function hasEvent(service: string, reason: string): Promise<void> {
+  const selector = `--field-selector=reason=${reason},involvedObject.name=${service}`
+  await eventually(async () => assert.match(await inDefault('get', 'events', selector), /Warning/))
 }
 
 /** Waits until both applications have only Pods of their present templates. */
@@ -163,6 +183,36 @@ describe('Local Services with different Pods on one address', () => {
     const outageMs = await outageMsDuring([80, 25], updateWeb)
     t.diagnostic(`requests failed for ${outageMs} ms`)
     assert.ok(outageMs > 0)
+  })
+
+  test('TCP and UDP keep their address when both get policy Local, and a new key across a restart', async () => {
+    const advertisement = resourceYaml('L2Advertisement', 'games', 'ipAddressPools: [games]')
+    await configure([poolYaml('games', `${GAME}/31`, 'autoAssign: false'), advertisement].join('---\n'))
+    await apply(gameService('TCP', 'old', 'Cluster'))
+    assert.deepEqual(await addressesOf('game-tcp'), [GAME])
+    await apply(gameService('UDP', 'old', 'Cluster'))
+    assert.deepEqual(await addressesOf('game-udp'), [GAME])
+
+    await apply(gameService('UDP', 'old', 'Local'))
+    await hasEvent('game-udp', 'WaitingToShare')
+    await apply(gameService('TCP', 'old', 'Local'))
+    assert.deepEqual(await addressesOf('game-udp'), [GAME])
+
+    await apply(gameService('TCP', 'new', 'Local'))
+    await until(async () => /<pending>/.test(await inDefault('get', 'service/game-udp')), 'game-udp to wait')
+    await kubectl('delete', 'pods', '--selector=component=controller')
+    await rolledOut()
+    await apply(gameService('UDP', 'new', 'Local'))
+    assert.deepEqual([await addressesOf('game-tcp'), await addressesOf('game-udp')], [[GAME], [GAME]])
+  })
+
+  test('ipMode Proxy is reset, and kube-proxy forwards the address', async () => {
+    const patch = { status: { loadBalancer: { ingress: [{ ip: GAME, ipMode: 'Proxy' }] } } }
+    await inDefault('patch', 'service/game-tcp', '--subresource=status', `--patch=${JSON.stringify(patch)}`)
+    await hasEvent('game-tcp', 'IPModeReset')
+    const mode = () => inDefault('get', 'service/game-tcp', '-o=jsonpath={.status.loadBalancer.ingress[0].ipMode}')
+    await until(async () => (await mode()) === 'VIP', 'ipMode VIP')
+    await reach(GAME)
   })
 
   test('with the controller of 0.2.0 the first Service keeps the address', needs(RELEASE), async () => {

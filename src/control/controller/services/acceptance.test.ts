@@ -952,7 +952,31 @@ const lifecycle: Example[] = [
     },
   ],
   [
-    'ipMode is kept and nothing is written',
+    'ipMode Proxy is reset with an event, unless the Service has another class',
+    p24,
+    async setup => {
+      const status = [{ ip: '10.0.0.0', ipMode: 'Proxy', hostname: 'lb.example' }]
+      const ingress = () => setup.resource('A').status?.loadBalancer?.ingress
+      await setup.put('A')
+      await setup.put('A', { status })
+      assert.deepEqual(ingress(), [{ ip: '10.0.0.0', hostname: 'lb.example' }])
+      setup.expectEvents('A', assigned('10.0.0.0'), 'Warning IPModeReset Reset ipMode Proxy of ["10.0.0.0"]')
+      await setup.put('A', { status, cls: 'other' })
+      assert.deepEqual(ingress(), status)
+    },
+  ],
+  [
+    'a program that keeps setting ipMode Proxy is reported, and slowed down',
+    p24,
+    async setup => {
+      const status = [{ ip: '10.0.0.0', ipMode: 'Proxy' }]
+      for (let round = 0; round < 8; round++) await setup.put('A', { status })
+      assert.deepEqual(setup.resource('A').status?.loadBalancer?.ingress, status)
+      assert.match(setup.eventsOf('A').at(-1)!, /^Warning StatusContested/)
+    },
+  ],
+  [
+    'ipMode VIP is kept and nothing is written',
     p24,
     async setup => {
       const annotations = { 'metallb.io/ip-allocated-from-pool': 'p' }

@@ -20,10 +20,10 @@ import { otherWriterOf } from './other-writer.ts'
 import { PendingServices } from './pending.ts'
 import { ServiceReporter } from './reporter.ts'
 import { RewriteLimiter } from './rewrite-limiter.ts'
-import { withResult } from './write-back.ts'
+import { withoutProxyMode, withResult } from './write-back.ts'
 import type { ServiceWriter } from './writer.ts'
 
-type Outcome = Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed'>
+type Outcome = Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed' | 'resetsIpMode'>
 
 /** The parts that stay the same when leadership changes. */
 export interface ReconcilerContext {
@@ -192,6 +192,7 @@ export class ServiceReconciler {
           lastIps: undefined,
           condition: undefined,
           changed: true,
+          resetsIpMode: false,
         })
     decided(key)
     const result = await written
@@ -203,7 +204,8 @@ export class ServiceReconciler {
     const { addresses } = outcome
     const { options, writer } = this.#context
     const conditions = options.conditions === false ? undefined : withConditions(resource, outcome, options.clock.now())
-    const updated = this.#withRecords(withResult(resource, addresses, conditions), outcome)
+    const base = outcome.resetsIpMode ? withoutProxyMode(resource) : resource
+    const updated = this.#withRecords(withResult(base, addresses, conditions), outcome)
     if ((await writer.write(resource, updated, () => !this.#isOver)) === 'retry') return 'retry'
     this.#records.wrote(resource, updated)
     // Writes of records alone do not count, so that a dispute over an annotation delays no allocation.
@@ -225,8 +227,8 @@ export class ServiceReconciler {
   }
 }
 
-function changesAddresses(service: Service, { changed, addresses }: Outcome): boolean {
-  return changed && !shows(service, addresses)
+function changesAddresses(service: Service, { changed, addresses, resetsIpMode }: Outcome): boolean {
+  return resetsIpMode || (changed && !shows(service, addresses))
 }
 
 /** The fields that users write. */

@@ -16,6 +16,16 @@ export function withResult(
   }
 }
 
+/** Removes `ipMode: Proxy`. The API server then sets its default `VIP`, if it knows the field. */
+export function withoutProxyMode(resource: ServiceResource): ServiceResource {
+  const { status } = resource
+  const ingress = status?.loadBalancer?.ingress?.map(entry => {
+    const { ipMode, ...rest } = entry
+    return ipMode === 'Proxy' ? rest : entry
+  })
+  return { ...resource, status: { ...status, loadBalancer: { ...status?.loadBalancer, ingress } } }
+}
+
 type LoadBalancerStatus = NonNullable<NonNullable<ServiceResource['status']>['loadBalancer']>
 
 /** Existing entries keep their `ipMode`, `ports` and `hostname`. New ones have only `ip`. */
