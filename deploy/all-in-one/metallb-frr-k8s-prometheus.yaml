@@ -3900,6 +3900,7 @@ spec:
         message: New Services get no address from the pool {{ $labels.pool }}.
         summary: The MetalLB pool {{ $labels.pool }} has no free address
       expr: metallb_allocator_addresses_in_use_total >= metallb_allocator_addresses_total
+        unless metallb_allocator_auto_assign == 0
       for: 1m
       labels:
         severity: critical
@@ -3909,7 +3910,7 @@ spec:
         message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 75 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
-        * 100 > 75
+        * 100 > 75 unless metallb_allocator_auto_assign == 0
       labels:
         severity: warning
     - alert: MetalLBAddressPoolUsage85Percent
@@ -3918,7 +3919,7 @@ spec:
         message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 85 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
-        * 100 > 85
+        * 100 > 85 unless metallb_allocator_auto_assign == 0
       labels:
         severity: warning
     - alert: MetalLBAddressPoolUsage95Percent
@@ -3927,7 +3928,7 @@ spec:
         message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 95 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
-        * 100 > 95
+        * 100 > 95 unless metallb_allocator_auto_assign == 0
       labels:
         severity: critical
     - alert: MetalLBBGPSessionDown

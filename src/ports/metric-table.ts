@@ -73,6 +73,7 @@ export const CONTROLLER_METRICS = {
   ipv4InUse: gauge('metallb_allocator_ipv4_addresses_in_use_total', 'Number of IPV4 addresses in use, per pool', POOL),
   ipv6InUse: gauge('metallb_allocator_ipv6_addresses_in_use_total', 'Number of IPV6 addresses in use, per pool', POOL),
   services: gauge('metallb_allocator_services_allocated_total', 'Number of services allocated, per pool', POOL),
+  autoAssign: gauge('metallb_allocator_auto_assign', '1 if the pool assigns addresses automatically, else 0', POOL),
   hostAddressAssigned: gauge(
     'metallb_allocator_host_address_assigned',
     '1 while a service has the IP of a gateway, or one that a node has on an interface but not in its status',

@@ -66,6 +66,9 @@ export function alertsOf(installation: Installation): Alert[] {
 
 function upstreamAlerts({ namespace, upstreamScope, pools, thresholds }: Installation): Alert[] {
   const advice = `\`kubectl -n ${namespace} get configurationstates\` says what is wrong.`
+  const inUse = `metallb_allocator_addresses_in_use_total${pools}`
+  // A pool of fixed addresses is full on purpose. Older controllers lack the gauge, and then every pool counts.
+  const unlessFixed = 'unless metallb_allocator_auto_assign == 0'
   return [
     {
       name: 'MetalLBStaleConfig',
@@ -91,9 +94,9 @@ function upstreamAlerts({ namespace, upstreamScope, pools, thresholds }: Install
       name: 'MetalLBAddressPoolExhausted',
       key: 'addressPoolExhausted',
       severity: 'critical',
-      expr: `metallb_allocator_addresses_in_use_total${pools} >= metallb_allocator_addresses_total`,
+      expr: `${inUse} >= metallb_allocator_addresses_total ${unlessFixed}`,
       for: '1m',
-      firesWhen: 'all addresses of a pool are in use',
+      firesWhen: 'all addresses of a pool with automatic assignment are in use',
       summary: 'The MetalLB pool {{ $labels.pool }} has no free address',
       description: 'New Services get no address from the pool {{ $labels.pool }}.',
     },
@@ -102,8 +105,8 @@ function upstreamAlerts({ namespace, upstreamScope, pools, thresholds }: Install
         name: `MetalLBAddressPoolUsage${percent}Percent`,
         key: 'addressPoolUsage',
         severity,
-        expr: `metallb_allocator_addresses_in_use_total${pools} / metallb_allocator_addresses_total * 100 > ${percent}`,
-        firesWhen: `more than ${percent} % of a pool is in use`,
+        expr: `${inUse} / metallb_allocator_addresses_total * 100 > ${percent} ${unlessFixed}`,
+        firesWhen: `more than ${percent} % of such a pool is in use`,
         summary: `More than ${percent} % of the MetalLB pool {{ $labels.pool }} is used`,
         description: '{{ $value | printf "%.0f" }} % of its addresses are in use.',
       }),

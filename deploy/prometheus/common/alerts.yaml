@@ -29,7 +29,7 @@ spec:
           labels:
             severity: warning
         - alert: MetalLBAddressPoolExhausted
-          expr: metallb_allocator_addresses_in_use_total >= metallb_allocator_addresses_total
+          expr: metallb_allocator_addresses_in_use_total >= metallb_allocator_addresses_total unless metallb_allocator_auto_assign == 0
           for: 1m
           annotations:
             summary: The MetalLB pool {{ $labels.pool }} has no free address
@@ -38,7 +38,7 @@ spec:
           labels:
             severity: critical
         - alert: MetalLBAddressPoolUsage75Percent
-          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 75
+          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 75 unless metallb_allocator_auto_assign == 0
           annotations:
             summary: More than 75 % of the MetalLB pool {{ $labels.pool }} is used
             description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
@@ -46,7 +46,7 @@ spec:
           labels:
             severity: warning
         - alert: MetalLBAddressPoolUsage85Percent
-          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 85
+          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 85 unless metallb_allocator_auto_assign == 0
           annotations:
             summary: More than 85 % of the MetalLB pool {{ $labels.pool }} is used
             description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
@@ -54,7 +54,7 @@ spec:
           labels:
             severity: warning
         - alert: MetalLBAddressPoolUsage95Percent
-          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 95
+          expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total * 100 > 95 unless metallb_allocator_auto_assign == 0
           annotations:
             summary: More than 95 % of the MetalLB pool {{ $labels.pool }} is used
             description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'

@@ -10,9 +10,11 @@ export interface PoolUsage {
   readonly assigned: Readonly<Record<Family, bigint>>
   readonly available: Readonly<Record<Family, bigint>>
   readonly services: number
+  /** Without automatic assignment, a pool is often full on purpose. */
+  readonly autoAssign: boolean
 }
 
-export function usageOf({ spaces, services }: PoolState): PoolUsage {
+export function usageOf({ pool, spaces, services }: PoolState): PoolUsage {
   const { ipv4, ipv6 } = spaces
   const assigned = { ipv4: BigInt(ipv4.uses.size), ipv6: BigInt(ipv6.uses.size) }
   return {
@@ -21,5 +23,6 @@ export function usageOf({ spaces, services }: PoolState): PoolUsage {
     assigned,
     available: { ipv4: ipv4.capacity - assigned.ipv4, ipv6: ipv6.capacity - assigned.ipv6 },
     services,
+    autoAssign: pool.autoAssign,
   }
 }

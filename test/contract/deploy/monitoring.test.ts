@@ -56,8 +56,20 @@ const RUNNING: History = {
   ...Object.fromEntries(['a', 'b', 'c'].map(node => [on(node, 'metallb_build_info'), '1x60'])),
 }
 
+const ofPool = (metric: string) => `metallb_allocator_${metric}{namespace="metallb-system", pool="ingress"}`
+const FULL_POOL: History = { [ofPool('addresses_total')]: '1x60', [ofPool('addresses_in_use_total')]: '1x60' }
+const POOL_ALERTS = {
+  MetalLBAddressPoolExhausted: 60,
+  MetalLBAddressPoolUsage75Percent: 61,
+  MetalLBAddressPoolUsage85Percent: 61,
+  MetalLBAddressPoolUsage95Percent: 61,
+}
+
 /** A history, and for how many minutes each alert fires in it. */
 const CASES: readonly (readonly [string, History, Record<string, number>])[] = [
+  ['a full pool without automatic assignment fires nothing', { ...FULL_POOL, [ofPool('auto_assign')]: '0x60' }, {}],
+  ['a full pool with automatic assignment fires', { ...FULL_POOL, [ofPool('auto_assign')]: '1x60' }, POOL_ALERTS],
+  ['a full pool fires if an older controller does not say how it assigns', FULL_POOL, POOL_ALERTS],
   [
     'a single claim of an address fires, and the alert ends',
     { [CONFLICTS]: '_x20 1x40' },

@@ -26,7 +26,7 @@
 {{- with $alert := .Values.prometheus.prometheusRule.addressPoolExhausted }}
 {{- if .enabled }}
 - alert: MetalLBAddressPoolExhausted
-  expr: metallb_allocator_addresses_in_use_total{{ include "metallb.alert.pools" $alert }} >= metallb_allocator_addresses_total
+  expr: metallb_allocator_addresses_in_use_total{{ include "metallb.alert.pools" $alert }} >= metallb_allocator_addresses_total unless metallb_allocator_auto_assign == 0
   for: 1m
   annotations:
     summary: The MetalLB pool {{ `{{ $labels.pool }}` }} has no free address
@@ -38,7 +38,7 @@
 {{- if .enabled }}
 {{- range .thresholds }}
 - alert: MetalLBAddressPoolUsage{{ .percent }}Percent
-  expr: metallb_allocator_addresses_in_use_total{{ include "metallb.alert.pools" $alert }} / metallb_allocator_addresses_total * 100 > {{ .percent }}
+  expr: metallb_allocator_addresses_in_use_total{{ include "metallb.alert.pools" $alert }} / metallb_allocator_addresses_total * 100 > {{ .percent }} unless metallb_allocator_auto_assign == 0
   annotations:
     summary: More than {{ .percent }} % of the MetalLB pool {{ `{{ $labels.pool }}` }} is used
     description: '{{ `{{ $value | printf "%.0f" }}` }} % of its addresses are in use.'

@@ -65,6 +65,14 @@ test('gauges and status show a full pool after one write', async () => {
   assert.equal(setup.gauge('services_allocated_total', 'p'), 4)
 })
 
+test('a gauge says whether the pool assigns automatically', async () => {
+  const setup = new StatusSetup()
+  for (const autoAssign of [true, false]) {
+    await setup.setup.setPools(poolOf('p', ['10.0.0.1/32'], { autoAssign }))
+    assert.equal(setup.gauge('auto_assign', 'p'), Number(autoAssign))
+  }
+})
+
 test('a shared address counts once', async () => {
   const setup = new StatusSetup()
   await setup.pools({ p: ['10.0.0.1-10.0.0.4'] })

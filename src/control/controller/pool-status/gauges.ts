@@ -10,6 +10,7 @@ const GAUGES: readonly [metric: MetricDescription<'gauge'>, value: (usage: PoolU
   [CONTROLLER_METRICS.ipv4InUse, usage => usage.assigned.ipv4],
   [CONTROLLER_METRICS.ipv6InUse, usage => usage.assigned.ipv6],
   [CONTROLLER_METRICS.services, usage => usage.services],
+  [CONTROLLER_METRICS.autoAssign, usage => Number(usage.autoAssign)],
 ]
 
 function inUse({ assigned }: PoolUsage): bigint {

@@ -23,7 +23,10 @@ import { RewriteLimiter } from './rewrite-limiter.ts'
 import { withoutProxyMode, withResult } from './write-back.ts'
 import type { ServiceWriter } from './writer.ts'
 
-type Outcome = Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed' | 'resetsIpMode'>
+type Outcome = Pick<
+  AllocationResult,
+  'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed' | 'resetsIpMode'
+>
 
 /** The parts that stay the same when leadership changes. */
 export interface ReconcilerContext {
