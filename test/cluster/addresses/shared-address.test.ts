@@ -24,7 +24,7 @@ import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { answersAlone } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
-import { poolYaml, resourceYaml, WEB_CONTAINER, webServers, workloadYaml } from '../../framework/workloads/index.ts'
+import { layer2Yaml, WEB_CONTAINER, webServers, workloadYaml } from '../../framework/workloads/index.ts'
 
 const RELEASE = releaseAt('6a136a20')
 const GUIDE = 'docs/guide/shared-address.md'
@@ -186,8 +186,7 @@ describe('Local Services with different Pods on one address', () => {
   })
 
   test('TCP and UDP keep their address when both get policy Local, and a new key across a restart', async () => {
-    const advertisement = resourceYaml('L2Advertisement', 'games', 'ipAddressPools: [games]')
-    await configure([poolYaml('games', `${GAME}/31`, 'autoAssign: false'), advertisement].join('---\n'))
+    await configure(layer2Yaml('games', `${GAME}/31`, 'autoAssign: false'))
     await apply(gameService('TCP', 'old', 'Cluster'))
     assert.deepEqual(await addressesOf('game-tcp'), [GAME])
     await apply(gameService('UDP', 'old', 'Cluster'))
