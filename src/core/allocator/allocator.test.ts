@@ -85,6 +85,7 @@ test('the counters of a pool follow its Services, and each change touches it onc
     assigned: { ipv4: 1n, ipv6: 1n },
     available: { ipv4: 3n, ipv6: 7n },
     services: 1,
+    autoAssign: true,
   })
 })
 

@@ -42,10 +42,10 @@ export class Rejoining {
       if (former.isProven) this.#rejoin(wanted)
       return 0
     }
-    if (!checked.reasons.every(mayEndWithSameChange)) return 0
+    if (!mayShareAgain(checked.reasons)) return 0
     const reason = waitReason(this.#result.shown(lost))
     if (!mayWait) {
-      this.#result.reasons.push(reason)
+      this.#result.reasons.push(...checked.reasons, reason)
       return 0
     }
     const waitMs = this.#allocator.rejoinWaits.wait(this.#service.key, { ...former, holdsNone: held.length === 0 })
@@ -80,13 +80,13 @@ export class Rejoining {
     this.#result.event({ type: 'Warning', reason: 'WaitingToShare', message, lasts: true })
     this.#result.log('info', { event: 'waitingToShare', error: logText, msg: reason.message })
     this.#result.refused('WaitingToShare', new AllocationRefusal(message, [], needs))
-    this.#result.reasons.push(reason, ...reasons)
+    this.#result.reasons.push(...reasons, reason)
   }
 }
 
 /** A missing key, a common port or a pool's limit keeps Services apart even if all get the same change. */
-function mayEndWithSameChange({ code }: Reason): boolean {
-  return code === 'sharingKeyDiffers' || code === 'backendsDiffer'
+export function mayShareAgain(objections: readonly Reason[]): boolean {
+  return objections.every(({ code }) => code === 'sharingKeyDiffers' || code === 'backendsDiffer')
 }
 
 function waitReason(lost: readonly Address[]): Reason {

@@ -40,16 +40,22 @@ export function predict(
   for (const service of earlier) allocator.noteChange(service)
   const current = new Map(services.map(service => [service.key, service]))
   const outcomes = new Map<string, Pick<AllocationResult, 'reasons' | 'events'>>()
-  const run = (key: string) => {
+  const run = (key: string, waitToShare: boolean) => {
     const service = current.get(key)!
-    const { addresses, needs, reasons, events } = reconcileService(allocator, service)
+    const { addresses, needs, reasons, events } = reconcileService(allocator, service, { waitToShare })
     allocator.wait(service, needs)
     const ingress = addresses.map(address => ({ text: formatAddress(address), address }))
     current.set(key, { ...service, ingress })
     outcomes.set(key, { reasons, events: merged(outcomes.get(key)?.events ?? [], events) })
   }
-  for (const { key } of allocationOrder(allocator, ours)) run(key)
-  for (let key = allocator.waiting.next(); key !== undefined; key = allocator.waiting.next()) run(key)
+  const runAll = (list: readonly Service[], waitToShare: boolean) => {
+    for (const { key } of list) run(key, waitToShare)
+    for (let key = allocator.waiting.next(); key !== undefined; key = allocator.waiting.next()) run(key, waitToShare)
+  }
+  runAll(allocationOrder(allocator, ours), true)
+  // Services that wait in vain to share their address again get another one last.
+  const stillWaiting = ours.filter(({ key }) => allocator.rejoinWaits.of(key) !== undefined)
+  runAll(stillWaiting, false)
   return { services: [...current.values()], allocator, outcomes }
 }
 

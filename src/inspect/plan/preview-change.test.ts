@@ -35,7 +35,7 @@ function planned(...args: Parameters<typeof preview>) {
 
 /** Two Services on one address, after a change to both. */
 function sharers(key: string, spec: object = {}, udpNamespace = 'default'): KubeObject[] {
-  const annotations = { 'metallb.io/allow-shared-ip': key }
+  const annotations = { 'metallb.io/allow-shared-ip': key, 'metallb.io/ip-allocated-from-pool': 'blue' }
   const udp = service('udp', '192.0.2.10', { ports: [{ port: 80, protocol: 'UDP' }], ...spec })
   return [
     withMetadata(service('tcp', '192.0.2.10', spec), { annotations, namespace: 'default' }),
@@ -53,6 +53,13 @@ const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...line
   ],
   ['a new key on all sharers', [BLUE, ...sharers('old')], sharers('new')],
   ['a new key on one sharer', [BLUE, ...sharers('old')], sharers('new').slice(0, 1), UDP_MOVES],
+  [
+    'a new key on one sharer, and a new Service that takes the free address meanwhile',
+    [BLUE, ...sharers('old')],
+    [...sharers('new').slice(0, 1), service('web')],
+    'udp addresses loses: 192.0.2.10 ->',
+    'web addresses gains: -> 192.0.2.11',
+  ],
   ['policy Local on all sharers', [BLUE, ...sharers('k')], sharers('k', LOCAL)],
   ['policy Local on sharers in two namespaces', [BLUE, ...sharers('k', {}, 'x')], sharers('k', LOCAL, 'x'), UDP_MOVES],
   ['a deleted advertisement', TODAY, [deleted(advertisement)], 'web layer2 loses: 192.0.2.10@n1 ->'],

@@ -528,7 +528,7 @@ const sharing: Example[] = [
       await setup.put('B', { key: 'k2' })
       setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), 'Warning WaitingToShare')
       await setup.advance(REJOIN_WAIT_MS)
-      setup.expectEvents('B', assigned('10.0.0.2'))
+      setup.expectEvents('B', 'Warning AddressChanged', assigned('10.0.0.2'))
       setup.expectAddresses({ B: '10.0.0.2' })
     },
   ],
@@ -541,7 +541,12 @@ const sharing: Example[] = [
       await setup.put('B', { local: 'b' })
       setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), 'Warning WaitingToShare')
       await setup.advance(REJOIN_WAIT_MS)
-      setup.expectEvents('B', assigned('10.0.0.2'), 'Warning sharingSplit d/A has the same sharing key')
+      setup.expectEvents(
+        'B',
+        'Warning AddressChanged',
+        assigned('10.0.0.2'),
+        'Warning sharingSplit d/A has the same sharing key',
+      )
     },
   ],
   [

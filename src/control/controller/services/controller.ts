@@ -3,6 +3,7 @@ import {
   type Allocator,
   allocationOrder,
   isDisplaced,
+  mayShareAgain,
   missingPool,
   type PoolUsage,
   type ReconcileOptions,
@@ -220,6 +221,8 @@ export class ServiceController implements Task, UsageSource {
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
     this.#restored = true
     this.#publish()
+    // Those that have to leave a shared address do so before others rejoin it.
+    for (const { service, reasons } of refused) if (mayShareAgain(reasons)) this.#queue.add(service.key)
     for (const key of holders) this.#queue.add(key)
     this.#enqueue(others)
     const known = new Set(holders.concat(others.map(({ key }) => key)))

@@ -19,8 +19,10 @@ async function sharing(pool: Pool, udp: ServiceFields = {}): Promise<ServiceSetu
   return setup
 }
 
+/** Writes that were under way are lost. */
 async function restarted(setup: ServiceSetup): Promise<void> {
   setup.controller.setActive(false)
+  await setup.settle()
   setup.controller.setActive(true)
   await setup.settle()
 }
@@ -76,6 +78,18 @@ test('in any order, with pauses, restarts and a Service that waits, all end on t
     },
   )
   await fc.assert(property, { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 50) })
+})
+
+test('after a restart, a Service leaves the address before another rejoins it', async () => {
+  const setup = await sharing(ROOMY)
+  await setup.put('third', { key: 'old', ports: ['TCP/3'] })
+  await setup.put('udp', { key: 'new' })
+  const violations = watchForTwoOwners(setup)
+  setup.controller.setActive(false)
+  setup.write('tcp', { key: 'new' })
+  await restarted(setup)
+  setup.expectAddresses({ tcp: '10.0.0.1', udp: '10.0.0.1', third: '' })
+  assert.deepEqual(violations, [])
 })
 
 test('a Service that stays different says why it waits, and gets another address when the time is up', async () => {
