@@ -11,12 +11,12 @@ export interface Replay {
  * Declares a test for each paragraph of the file but the first, which explains the notation. A paragraph begins with
  * `# TITLE`, and each further line has the form `TIME INPUT -> RESULT`.
  */
-export function testTranscripts(file: URL, start: () => Replay): void {
+export function testTranscripts(file: URL, start: (firstLine: string) => Replay): void {
   const [, ...transcripts] = readFileSync(file, 'utf8').trim().split('\n\n')
   assert.ok(transcripts.length > 0)
   for (const [title, ...lines] of transcripts.map(text => text.split('\n')))
     test(title!.slice('# '.length), async () => {
-      const replay = start()
+      const replay = start(lines[0]!)
       const replayed: string[] = []
       for (const line of lines) {
         const [command] = line.split(' -> ')
