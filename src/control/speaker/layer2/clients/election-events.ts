@@ -12,7 +12,7 @@ import type { Clock } from '../../../../ports/index.ts'
 import type { VerdictSource } from '../../../shared/node-verdict/index.ts'
 import { DURATIONS } from './durations.ts'
 import { RecentDeaths } from './recent-deaths.ts'
-import { type AbsentOwners, isStaying } from './state.ts'
+import { type AbsentOwners, type Event, type Facts, isStaying } from './state.ts'
 import { isBecauseOf, previousOwnersOf } from './step.ts'
 import type { ClientTracker } from './tracker.ts'
 import { WatchedNodes } from './watched-nodes.ts'
@@ -27,6 +27,16 @@ export interface ElectionEventsOptions {
   readonly quietMs: number
   readonly clock: Clock
 }
+
+interface Loss {
+  /** Another node is elected. */
+  readonly hasOwner: boolean
+  /** This node has announced the Service until now. */
+  readonly wasAnnounced: boolean
+}
+
+/** Sends an event to the clients of one Service. */
+type Send = (event: Event) => void
 
 export class ElectionEvents {
   readonly #options: ElectionEventsOptions
@@ -47,30 +57,29 @@ export class ElectionEvents {
   }
 
   won(admitted: Admitted, state: ClusterState, isJoining: boolean): void {
-    this.#review(admitted, state, false)
-    const absentOwners = this.#absentOwners(admitted, state)
-    this.#options.clients.sendInPass(admitted.service.key, { kind: 'won', absentOwners, isJoining }, false)
+    const send = this.#senderFor(admitted, { answers: false })
+    this.#review(admitted, state, send)
+    send({ kind: 'won', absentOwners: this.#absentOwners(admitted, state), isJoining })
   }
 
   /** This node has won a Service that it announces already. */
   kept(admitted: Admitted, state: ClusterState): void {
     const { node, clients } = this.#options
-    this.#review(admitted, state, true)
+    const send = this.#senderFor(admitted, { answers: true })
+    this.#review(admitted, state, send)
     const { wokeMs } = clients
     if (wokeMs === undefined) return
     const successor = successorOf(node, admitted, state)
-    if (successor !== undefined && clients.tookOverInHang(successor))
-      clients.sendInPass(admitted.service.key, { kind: 'woke', successor, wokeMs }, true)
+    if (successor !== undefined && clients.tookOverInHang(successor)) send({ kind: 'woke', successor, wokeMs })
   }
 
-  lost(admitted: Admitted, state: ClusterState, { hasOwner = false, wasAnnounced = false }): void {
-    const { node, clients } = this.#options
-    const { key } = admitted.service
-    this.#review(admitted, state, false)
-    clients.sendInPass(key, { kind: 'lost', hasOwner, absentSpeakers: state.absentSpeakers }, false)
+  lost(admitted: Admitted, state: ClusterState, { hasOwner, wasAnnounced }: Loss): void {
+    const { node } = this.#options
+    const send = this.#senderFor(admitted, { answers: false })
+    this.#review(admitted, state, send)
+    send({ kind: 'lost', hasOwner, absentSpeakers: state.absentSpeakers })
     const successor = wasAnnounced && !state.nodes.has(node) ? successorOf(node, admitted, state) : undefined
-    if (successor !== undefined)
-      clients.sendInPass(key, { kind: 'node deleted', successor, addresses: addressesOf(admitted) }, false)
+    if (successor !== undefined) send({ kind: 'node deleted', successor, addresses: addressesOf(admitted) })
   }
 
   /** Probes the nodes without a speaker that have clients of these Services, and no others. */
@@ -79,21 +88,24 @@ export class ElectionEvents {
     this.#watched.set(new Set(all.filter(clients => isBecauseOf('absent speaker', clients)).flatMap(previousOwnersOf)))
   }
 
+  #senderFor({ service }: Admitted, { answers }: Pick<Facts, 'answers'>): Send {
+    return event => this.#options.clients.sendInPass(service.key, event, answers)
+  }
+
   /** Finds out whether the nodes that have the clients are still fit for them. */
-  #review(admitted: Admitted, state: ClusterState, answers: boolean): void {
+  #review(admitted: Admitted, state: ClusterState, send: Send): void {
     const { node: self, clients } = this.#options
-    const { key } = admitted.service
-    const staying = clients.of(key)
-    if (!isStaying(staying) || staying.why === 'other host') return
+    const staying = clients.of(admitted.service.key)
+    if (!isStaying(staying)) return
     if (staying.why !== 'absent speaker') {
       const successor = successorOf(self, admitted, state)
-      clients.sendInPass(key, { kind: 'successor elected', successor, addresses: addressesOf(admitted) }, answers)
+      send({ kind: 'successor elected', successor, addresses: addressesOf(admitted) })
       return
     }
     const stopped = this.#stoppedBefore(admitted, state)
     for (const node of staying.with) {
       const reason = this.#watched.objectionTo(node) ?? (stopped.includes(node) ? undefined : whyNoOwner(node, state))
-      if (reason !== undefined) clients.sendInPass(key, { kind: 'owner failed', end: { ...reason, node } }, answers)
+      if (reason !== undefined) send({ kind: 'owner failed', end: { ...reason, node } })
     }
   }
 
@@ -102,7 +114,7 @@ export class ElectionEvents {
     const stops = this.#stoppedBefore(admitted, state).map(node => [node, state.absentSpeakers!.get(node)!] as const)
     // An address that comes long after a speaker's stop has another cause.
     const justStopped = stops.filter(([, stoppedMs]) => clock.monotonic() - stoppedMs < DURATIONS.handover)
-    const [elected] = justStopped[0] ?? []
+    const elected = justStopped[0]?.[0]
     if (elected === undefined || this.#deaths.includeOwnerOf(admitted, state)) return undefined
     return {
       justStopped,
@@ -115,7 +127,6 @@ export class ElectionEvents {
   }
 
   #stoppedBefore(admitted: Admitted, state: ClusterState): string[] {
-    if (!state.absentSpeakers?.size) return []
     this.#planner ??= new PreviousOwnerPlanner(state)
     return this.#planner.stoppedBefore(this.#options.node, admitted)
   }

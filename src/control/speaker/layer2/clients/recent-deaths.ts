@@ -14,10 +14,10 @@ export class RecentDeaths {
 
   /** Call it before each series of decisions. */
   follow({ members = new Set(), absentSpeakers = new Map() }: ClusterState, nowMs: number): void {
-    const living = absentSpeakers.size === 0 ? members : new Set([...members, ...absentSpeakers.keys()])
-    if (living !== this.#living) for (const node of this.#living) if (!living.has(node)) this.#diedMs.set(node, nowMs)
+    const living = new Set([...members, ...absentSpeakers.keys()])
     for (const [node, ms] of this.#diedMs)
       if (living.has(node) || nowMs - ms >= DURATIONS.handover) this.#diedMs.delete(node)
+    for (const node of this.#living) if (!living.has(node)) this.#diedMs.set(node, nowMs)
     this.#living = living
     this.#beforeDeaths = undefined
   }

@@ -78,7 +78,7 @@ export class ClientTracker implements Task {
       lifecycle.onAnnounceAgain(() => this.#announceAgain()),
       pauses.subscribe(pauseMs => this.#notePause(pauseMs)),
       services.subscribe(({ kind, object }) => {
-        if (kind === 'deleted') this.#set(objectKey(object.metadata), HERE)
+        if (kind === 'deleted') this.#forget(objectKey(object.metadata))
       }),
     )
     if (successorLimitMs > 0) this.#scheduleTick()
@@ -149,14 +149,22 @@ export class ClientTracker implements Task {
   }
 
   #set(service: string, clients: Clients): void {
-    if (clients.at === 'here') this.#clients.delete(service)
-    else this.#clients.set(service, clients)
-    if (clients.at === 'here' || isBecauseOf('election', clients)) {
+    if (clients.at === 'here') {
+      this.#forget(service)
+      return
+    }
+    this.#clients.set(service, clients)
+    if (isBecauseOf('election', clients)) {
       this.#timed.delete(service)
       return
     }
     if (this.#subscriptions.isActive && this.#timed.size === 0) this.#scheduleTick()
     this.#timed.add(service)
+  }
+
+  #forget(service: string): void {
+    this.#clients.delete(service)
+    this.#timed.delete(service)
   }
 
   #announce(services: readonly string[]): number {
@@ -215,7 +223,7 @@ export class ClientTracker implements Task {
     const { membership, announcedServices } = this.#options
     if (kind === 'NodeUpdate') return
     this.#wokeMs = -Infinity // claims no longer prove where the clients are
-    const hasDied = kind === 'NodeLeave' && membership.livenessOf(node) === 'dead'
+    const hasDied = membership.livenessOf(node) === 'dead'
     if (kind === 'NodeJoin') this.#repetitions.memberJoined(node)
     else this.#repetitions.memberLost(node, hasDied)
     this.send(announcedServices(), { kind: 'members changed', node, hasDied })
