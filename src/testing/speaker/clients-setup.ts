@@ -2,10 +2,9 @@
 import assert from 'node:assert/strict'
 import type { VerdictListener } from '../../control/shared/node-verdict/index.ts'
 import { ClientTracker } from '../../control/speaker/layer2/clients/index.ts'
-import { PauseDetector } from '../../control/speaker/lifecycle/pauses.ts'
 import { admit, type ClusterState } from '../../core/announcement/index.ts'
 import { formatAddress, type Mac } from '../../core/ip/index.ts'
-import type { SpeakerLiveness } from '../../ports/index.ts'
+import type { Departure, SpeakerLiveness } from '../../ports/index.ts'
 import { FakeClock } from '../system/fake-clock.ts'
 import { aClusterState, aNode, anAdvertisement, aService } from './cluster-state.ts'
 import { FakeLifecycle, FakeMembership, FakeWatches } from './fake-speaker.ts'
@@ -15,18 +14,22 @@ const NODES = ['a', 'b', 'c', 'd']
 
 class Speakers extends FakeMembership {
   readonly withoutApi = new Set<string>()
-  readonly #departures = new Map<string, SpeakerLiveness>()
+  readonly #departures = new Map<string, Departure>()
 
   add(node: string): void {
+    this.retirements.delete(node)
+    this.#departures.delete(node)
     this.set(...this.members()!, node)
   }
 
-  remove(node: string, how: 'dead' | 'left'): void {
+  /** With `stoppedMs`, the node has lost only its speaker, and still forwards. */
+  remove(node: string, how: Departure, stoppedMs?: number): void {
+    if (stoppedMs === undefined) this.retirements.delete(node)
+    else this.retirements.set(node, stoppedMs)
     this.#departures.set(node, how)
     this.set(...[...this.members()!].filter(name => name !== node))
   }
 
-  /** A speaker that returns is still dead to this method, as when memberlist finds it before the heartbeats do. */
   override livenessOf(node: string): SpeakerLiveness {
     return this.#departures.get(node) ?? 'alive'
   }
@@ -62,7 +65,7 @@ export class ClientsSetup {
   readonly clock = new FakeClock()
   readonly speakers = new Speakers(NODES, 'a')
   readonly watches = new SlowWatches(this.clock)
-  readonly lifecycle = Object.assign(new FakeLifecycle(), { pauses: new PauseDetector(this.clock) })
+  readonly lifecycle = new FakeLifecycle()
   /** The nodes that are being probed. */
   readonly probes = new Map<string, VerdictListener>()
   /** The nodes that have a Node object. */
@@ -71,10 +74,12 @@ export class ClientsSetup {
   readonly services = new Map([['web', ['10.0.0.1']]])
   /** The order of each election. Nodes that are not listed cannot announce. */
   order = NODES
+  /** How many hashes the elections have computed. */
+  hashes = 0
   readonly parts
   readonly tracker: ClientTracker
 
-  constructor(keepsConnections: boolean) {
+  constructor({ keepsConnections = false } = {}) {
     const { clock, speakers, watches, lifecycle, probes } = this
     lifecycle.set({ certainty: 'sure', reclaims: false })
     const watch = (node: string, listener: VerdictListener) => {
@@ -130,6 +135,10 @@ export class ClientsSetup {
       nodes: [...this.nodes].map(name => aNode(name)),
       members: [...this.speakers.members()!],
     })
-    return { ...state, absentSpeakers: this.speakers.absentSpeakers() }
+    const hash = (text: string) => {
+      this.hashes++
+      return state.hash(text)
+    }
+    return { ...state, hash, absentSpeakers: this.speakers.absentSpeakers() }
   }
 }

@@ -27,7 +27,10 @@ function afterLossOf(nodes: string[], certainty: 'sure' | 'unsure') {
 
 test('a speaker that has just stood still repeats nothing, even after a death', async () => {
   const { tickAt } = afterLossOf(['b'], 'sure')
-  assert.deepEqual([await tickAt(3000), await tickAt(5000, 5000)], ['takeover,doubt', ''])
+  assert.deepEqual(
+    [await tickAt(3000), await tickAt(5000, 4501), await tickAt(6000, 5500)],
+    ['takeover,doubt', '', 'takeover,doubt'],
+  )
 })
 
 test('after a pause, late repetitions wait for 3 s', async () => {

@@ -39,6 +39,7 @@ const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] =
   ['a takeover', ELECTION, { kind: 'announced' }, 'takeover'],
   ['the first owner', { ...ELECTION, hadOwner: false }, { kind: 'announced' }, 'here'],
   ['the end of the repetitions', MOVING, TICK, 'here', { nowMs: 131_000 }],
+  ['the Service is withdrawn', MOVING, { kind: 'withdrawn' }, 'here', STANDBY],
   ['a rival', MOVING, RIVAL, 'rival, announce'],
   ['a lasting rival', HERE, { ...RIVAL, isFirst: false }, 'here, announce'],
   ['a speaker dies', HERE, DIED, 'doubt'],
@@ -59,6 +60,7 @@ const CASES: [name: string, Clients, Event, result: string, Partial<Facts>?][] =
     'takeover, speakerIsolated',
     { isAnotherIsolated: () => true },
   ],
+  ['the Node returns beside a stopped speaker', DELETION, WON, 'deletion', STANDBY],
   ['the successor stays', DELETION, ELECTED, 'deletion'],
   ['the successor changes', DELETION, { ...ELECTED, successor: 'c' }, 'takeover, successorChanged'],
   ['the address changes', DELETION, { ...ELECTED, addresses: '192.0.2.2' }, 'election, addressesChanged', STANDBY],
@@ -86,3 +88,8 @@ for (const [name, before, event, expected, facts] of CASES)
     const result = [clients.at === 'here' ? 'here' : clients.why, end?.code, announcesAgain && 'announce']
     assert.equal(result.filter(Boolean).join(', '), expected)
   })
+
+test('only clients that are moving have a time of the last repetition', () => {
+  const after = (clients: Clients) => step(clients, { kind: 'repeated' }, FACTS).clients
+  assert.deepEqual([after(MOVING), after(HANG)], [{ ...MOVING, repeatedMs: 1000 }, HANG])
+})

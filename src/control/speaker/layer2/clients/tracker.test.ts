@@ -1,169 +1,86 @@
-/** Replays transcripts.txt. */
+/** What the transcripts do not show: work that must not be done, listeners, and the words of the log. */
 import assert from 'node:assert/strict'
-import { services } from '../../../../api/index.ts'
-import { type Address, formatAddress, type Mac } from '../../../../core/ip/index.ts'
+import { test } from 'node:test'
+import type { Mac } from '../../../../core/ip/index.ts'
 import { ClientsSetup } from '../../../../testing/speaker/clients-setup.ts'
-import { type Replay, testTranscripts } from '../../../../testing/system/transcripts.ts'
-import type { NodeVerdict } from '../../../shared/node-verdict/index.ts'
-import type { Conduct } from '../../lifecycle/index.ts'
-import { isStaying } from './state.ts'
 
-/** The transcripts write 10.0.0.1 as `.1`. */
-const NETWORK = '10.0.0'
-const STALE = { code: 'apiServerLost', message: 'no API server' } as const
-
-/** Each input, and what it does with the groups of its pattern. */
-const INPUTS: [RegExp, (setup: ClientsSetup, ...groups: string[]) => unknown][] = [
-  [/^(start|connections are kept|a wakes|explain)$/, () => {}],
-  [/^a starts beside others$/, ({ lifecycle }) => lifecycle.set({ reclaims: true })],
-  [/^a is (sure|unsure|changing)$/, ({ lifecycle }, certainty) => lifecycle.set({ certainty } as Conduct)],
-  [/^a is (cut off|connected)$/, ({ lifecycle }, how) => lifecycle.set({ isCutOff: how === 'cut off' })],
-  [/^a is asked to announce$/, ({ lifecycle }) => lifecycle.announceAgain.notify()],
-  [/^a shuts down$/, ({ parts }) => parts.stop()],
-  [/^a loses the API server$/, ({ lifecycle }) => lifecycle.set({ staleness: STALE })],
-  [/^(\w) loses the API server$/, ({ speakers }, node) => speakers.withoutApi.add(node)],
-  [/^API requests fail$/, ({ watches }) => watches.fail()],
-  [/^API requests succeed$/, ({ watches }) => watches.catchUp()],
-  [/^API requests take (\d+)$/, ({ watches }, ms) => Object.assign(watches, { delayMs: Number(ms) })],
-
-  [/^(\w) joins$/, ({ speakers }, node) => [speakers.retirements.delete(node), speakers.add(node)]],
-  [/^(\w) dies$/, ({ speakers }, node) => [speakers.retirements.delete(node), speakers.remove(node, 'dead')]],
-  [/^(\w) leaves$/, ({ speakers }, node) => speakers.remove(node, 'left')],
-  [/^(\w) stops$/, stopSpeaker],
-  [/^(\w) reports news$/, ({ speakers }, node) => speakers.setInterfaces(node, ['eth0'])],
-  [/^(\w+) claims (\S+)$/, claim],
-  [/^(\w) answers on no link$/, ({ parts }, node) => parts.responder.losePreviousOwner(node)],
-  [/^probes find (\w) (\w+)$/, ({ probes }, node, code) => probes.get(node)!({ code, message: code } as NodeVerdict)],
-
-  [/^order (.+)$/, (setup, nodes) => Object.assign(setup, { order: nodes.split(' ') })],
-  [/^Node (\w) is deleted$/, ({ nodes }, node) => nodes.delete(node)],
-  [/^Node (\w) is created$/, ({ nodes }, node) => nodes.add(node)],
-  [
-    /^(\w+) has (.+)$/,
-    ({ services }, name, ends) =>
-      services.set(
-        name,
-        ends.split(' ').map(end => NETWORK + end),
-      ),
-  ],
-  [/^(\w+) is (edited|deleted and created)$/, changeService],
-]
-
-function stopSpeaker({ speakers, clock }: ClientsSetup, node: string): void {
-  speakers.retirements.set(node, clock.monotonic())
-  speakers.remove(node, 'left')
+/** Node b owns the address, and this one is next. */
+async function standingBy(): Promise<ClientsSetup> {
+  const setup = new ClientsSetup()
+  setup.order = ['b', 'a']
+  await setup.pass()
+  return setup
 }
 
-function claim({ parts }: ClientsSetup, host: string, end: string): void {
-  parts.responder.receive({ ip: NETWORK + end, mac: host as Mac, interface: 'eth0', count: 1 })
-}
-
-function changeService({ parts: { kube, layer2 } }: ClientsSetup, name: string, how: string): void {
-  const metadata = { namespace: 'default', name }
-  kube.put(services, { metadata, spec: {} })
-  if (how === 'edited') return
-  kube.remove(services, metadata)
-  layer2.deleteBalancer(`default/${name}`)
-}
-
-function apply(setup: ClientsSetup, input: string): void {
-  const row = INPUTS.find(([pattern]) => pattern.test(input))
-  assert.ok(row, `"${input}" is no input`)
-  const [pattern, perform] = row
-  perform(setup, ...pattern.exec(input)!.slice(1))
-}
-
-class TrackerReplay implements Replay {
-  readonly #setup: ClientsSetup
-  /** By addresses: the seconds at which their packets were repeated. */
-  readonly #repetitions = new Map<string, number[]>()
-  #passRequests = 0
-  #isPassDue = false
-  #probed = ''
-
-  constructor(firstLine: string) {
-    this.#setup = new ClientsSetup(firstLine.includes('connections are kept'))
-    this.#setup.tracker.passRequests.add(() => {
-      this.#passRequests++
-      this.#isPassDue = true
-    })
-    Object.assign(this.#setup.parts.responder, { repeat: (addresses: Address[]) => this.#noteRepetition(addresses) })
+test('repetitions are requested each second, but only while clients move and this node is sure', async t => {
+  const setup = await standingBy()
+  const repeat = t.mock.method(setup.parts.responder, 'repeat')
+  const requestsInThreeSeconds = () => {
+    repeat.mock.resetCalls()
+    setup.clock.advance(3000)
+    return repeat.mock.callCount()
   }
+  assert.equal(requestsInThreeSeconds(), 0)
+  setup.order = ['a', 'b']
+  await setup.pass()
+  assert.equal(requestsInThreeSeconds(), 3)
+  setup.lifecycle.set({ certainty: 'unsure' })
+  assert.equal(requestsInThreeSeconds(), 0)
+})
 
-  async run(nowMs: number, text: string): Promise<string> {
-    const { clock } = this.#setup
-    const inputs = text === '' ? [] : text.split(', ')
-    const applyAll = () => {
-      for (const input of inputs) apply(this.#setup, input)
-    }
-    if (inputs.includes('a wakes')) {
-      clock.after(0, applyAll)
-      clock.stall(nowMs - clock.monotonic())
-    } else {
-      await this.#waitUntil(nowMs)
-      applyAll()
-    }
-    this.#isPassDue ||= inputs.length > 0
-    await this.#waitUntil(nowMs)
-    if (text === 'explain') return this.#setup.tracker.viewOf('default/web').message
-    return [this.#describeClients(), ...this.#takeEffects()].join('; ').replaceAll(NETWORK, '')
+test('a takeover from a dead node, and each pass after it, hold no election but their own', async () => {
+  const setup = await standingBy()
+  setup.order = ['b', 'a', 'c']
+  const hashesOfPass = async () => {
+    setup.hashes = 0
+    await setup.pass()
+    return setup.hashes
   }
+  setup.speakers.remove('b', 'dead')
+  assert.deepEqual([await hashesOfPass(), await hashesOfPass()], [2, 2], 'one for each of the candidates a and c')
+})
 
-  async #waitUntil(endMs: number): Promise<void> {
-    const { clock } = this.#setup
-    for (;;) {
-      await new Promise(resolve => setImmediate(resolve))
-      if (this.#isPassDue) {
-        this.#isPassDue = false
-        await this.#setup.pass()
-      }
-      const remainingMs = endMs - clock.monotonic()
-      if ((clock.next ?? Infinity) > remainingMs) return clock.advance(remainingMs)
-      clock.advance(clock.next!)
-    }
-  }
+test('listeners learn of a quiet takeover only when the responder has the address', async () => {
+  const setup = await standingBy()
+  const { layer2, responder } = setup.parts
+  const tables: string[][] = []
+  layer2.onChange(() => tables.push(responder.table))
+  setup.speakers.remove('b', 'left', 0)
+  await setup.pass()
+  assert.deepEqual(tables, [['10.0.0.1 after b']])
+})
 
-  #noteRepetition(addresses: readonly Address[]): void {
-    if (addresses.length === 0) return
-    const key = addresses.map(formatAddress).join(' ')
-    this.#repetitions.set(key, [...(this.#repetitions.get(key) ?? []), this.#setup.clock.monotonic() / 1000])
-  }
+test('a claim after a hang proves nothing if the membership knows no MACs', async () => {
+  const setup = new ClientsSetup()
+  Object.assign(setup.speakers, { speakerOf: undefined })
+  await setup.pass()
+  setup.clock.stall(6000)
+  setup.parts.responder.receive({ ip: '10.0.0.2', mac: 'b' as Mac, interface: 'eth0', count: 1 })
+  assert.equal(setup.tracker.tookOverInHang('b'), false)
+})
 
-  #describeClients(): string {
-    const { services, tracker } = this.#setup
-    const all = [...services.keys()].map(name => tracker.of(`default/${name}`))
-    const descriptions = all.map(clients => {
-      if (isStaying(clients)) return `with ${clients.with.join(' or ')} (${clients.why})`
-      return clients.at === 'moving' ? `moving (${clients.why})` : clients.at
-    })
-    return descriptions.join(', ')
-  }
+test('no speaker counts as isolated if the membership does not tell', async () => {
+  const setup = new ClientsSetup()
+  Object.assign(setup.speakers, { isolated: undefined })
+  await setup.pass()
+  setup.nodes.delete('a')
+  await setup.pass()
+  assert.match(setup.tracker.viewOf('default/web').message, /^clients are left with b/)
+})
 
-  /** What has happened since the last line. */
-  #takeEffects(): string[] {
-    const { parts, probes, watches, clock } = this.#setup
-    const { responder, log } = parts
-    const probed = [...probes.keys()].join(' ')
-    const macs = responder.rows.flatMap(row => row.previousMacs ?? []).map(mac => ` as ${mac}`)
-    const effects = [
-      ...Array(this.#passRequests).fill('pass'),
-      responder.updates > 0 && `table ${responder.table.join(', ') || 'empty'}${macs.join('')}`,
-      probed !== this.#probed && `probes ${probed || 'end'}`,
-      responder.reannounced.length > 0 && `announces ${responder.reannounced.splice(0).join(' ')}`,
-      ...[...this.#repetitions].map(([addresses, seconds]) => `repeats ${addresses} at ${seconds.join(' ')}`),
-      watches.requests > 0 && `API requests: ${watches.requests}`,
-      ...log.lines
-        .splice(0)
-        .map(({ fields: { event, reason, addresses } }) => ['logs', event, reason ?? addresses ?? []].flat().join(' ')),
-      clock.armed === 0 && 'no timer',
-    ]
-    this.#passRequests = 0
-    this.#probed = probed
-    this.#repetitions.clear()
-    responder.updates = 0
-    watches.requests = 0
-    return effects.filter(Boolean)
-  }
-}
-
-testTranscripts(new URL('transcripts.txt', import.meta.url), firstLine => new TrackerReplay(firstLine))
+test('the log says why gratuitous packets are sent', async () => {
+  const setup = await standingBy()
+  const { responder, log } = setup.parts
+  setup.speakers.remove('b', 'left', 0)
+  await setup.pass()
+  responder.losePreviousOwner('b')
+  setup.lifecycle.announceAgain.notify()
+  assert.deepEqual(
+    log.lines.map(({ fields }) => fields.msg),
+    [
+      'took over from b, gratuitous ARP suppressed',
+      'gratuitous ARP no longer suppressed for b: the node answers on no link',
+      'another node may have announced service IPs of this one, announcing them again',
+    ],
+  )
+})
