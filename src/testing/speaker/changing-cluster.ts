@@ -1,6 +1,6 @@
 /** A cluster around the speaker of node-a that changes at random, in everything that decisions read. */
 import { endpointSlices, nodes, services } from '../../api/kubernetes/index.ts'
-import type { NodeReport } from '../../core/announcement/index.ts'
+import { type NodeReport, UNNAMED_LINKS } from '../../core/announcement/index.ts'
 import type { BgpAdvertisement, ConfiguredPeer, L2Advertisement, Pool } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import {
@@ -9,9 +9,11 @@ import {
   OWNER_ANNOTATION,
   PREFERRED_NODE_ANNOTATION,
 } from '../../core/kubernetes/service.ts'
+import { RECORDS } from '../../core/kubernetes/service-records.ts'
 import { FakeRandom } from '../system/fake-random.ts'
 import { type Bench, node, service, slice } from './announce-setup.ts'
 import { anAdvertisement, aPool } from './cluster-state.ts'
+import { AS_RELEASE, aReport } from './reports.ts'
 
 export const ALL_NODES = ['node-a', 'node-b', 'node-c', 'node-d', 'node-e']
 const SERVICES = Array.from({ length: 16 }, (_, index) => index)
@@ -75,18 +77,26 @@ export class ChangingCluster {
     const { membership } = this.#bench
     if (this.#has('held')) this.#held.add(name)
     else this.#held.delete(name)
-    const subnets = POOLS.filter(() => !this.#has('off network')).map(pool => `10.0.${pool}.0/24`)
-    const report: NodeReport = {
+    // Without memberlist, no speaker publishes a report.
+    if (membership.members() !== undefined) membership.report(this.#reportOf(name), name)
+    const usable = ['eth0', 'eth9'].filter(() => !this.#has('interface down'))
+    membership.setInterfaces(name, this.#has('no list of interfaces') ? undefined : usable)
+  }
+
+  /** Undefined for upstream's speaker. The speaker of node-a is the one under test, so it is of this release. */
+  #reportOf(name: string): NodeReport | undefined {
+    const report = aReport({
       forwarding: this.#has('kube-proxy failed') ? 'failed' : 'confirmed',
       failingPorts: SERVICES.filter(() => this.#has('port fails')).map(index => FIRST_PORT + index),
       downPeers: this.#has('peer down') ? [PEER.name] : [],
-      drainCordoned: false,
-      subnets: this.#has('earlier release') ? undefined : subnets,
-      addresses: this.#has('release 0.3.0') ? undefined : this.#ownAddresses('floating address'),
-    }
-    membership.report(name !== 'node-a' && this.#has('upstream') ? undefined : report, name)
-    const usable = ['eth0', 'eth9'].filter(() => !this.#has('interface down'))
-    membership.setInterfaces(name, this.#has('no list of interfaces') ? undefined : usable)
+      outdated: this.#has('outdated'),
+      withoutNdp: this.#has('no link-local address') ? [UNNAMED_LINKS, 'eth0'] : undefined,
+      subnets: POOLS.filter(() => !this.#has('off network')).map(pool => `10.0.${pool}.0/24`),
+      addresses: this.#ownAddresses('floating address'),
+    })
+    if (name === 'node-a') return report
+    if (this.#has('upstream')) return undefined
+    return this.#has('earlier release') ? { ...report, ...this.#pick(Object.values(AS_RELEASE)) } : report
   }
 
   #ownAddresses(trouble: string): string[] {
@@ -104,14 +114,20 @@ export class ChangingCluster {
 
   #changeService(index: number): void {
     const host = this.#has('shared address') ? this.#pick([0, 1, 2]) : index
-    const resource = service(`s${index}`, [addressOf(host)], {
+    const ipv6 = this.#has('dual-stack') ? [`2001:db8:${host % POOLS.length}::${host}`] : []
+    const resource = service(`s${index}`, [addressOf(host), ...ipv6], {
       externalTrafficPolicy: this.#pick(['Local', 'Cluster']),
       healthCheckNodePort: FIRST_PORT + index,
     })
     const annotations: Record<string, string> = {}
     if (this.#has('moved')) annotations[PREFERRED_NODE_ANNOTATION] = this.#pick(ALL_NODES)
     if (this.#has('recorded owner')) annotations[OWNER_ANNOTATION] = this.#pick(ALL_NODES)
-    this.#bench.kube.put(services, { ...resource, metadata: { ...resource.metadata, annotations } })
+    const conditions = this.#has('owner in the status') ? [ownerRecord(this.#pick(ALL_NODES))] : []
+    this.#bench.kube.put(services, {
+      ...resource,
+      metadata: { ...resource.metadata, annotations },
+      status: { ...resource.status, conditions },
+    })
     if (this.#has('Service deleted')) this.#bench.kube.remove(services, resource.metadata)
   }
 
@@ -131,7 +147,7 @@ export class ChangingCluster {
     const common = { name, pools: new Set([name]), nodes: new Set(ALL_NODES), serviceSelectors: [] }
     this.#pools[index] = aPool({
       name,
-      entries: [`10.0.${index}.0/${this.#has('small pool') ? 29 : 24}`],
+      entries: [`10.0.${index}.0/${this.#has('small pool') ? 29 : 24}`, `2001:db8:${index}::/64`],
       ...(this.#has('Local Services share') && { shareLocalServices: true }),
     })
     const interfaces = this.#pick<L2Advertisement['interfaces']>(['all', 'all', new Set(['eth0']), new Set(['eth9'])])
@@ -171,6 +187,17 @@ export class ChangingCluster {
 
 function addressOf(host: number): string {
   return `10.0.${host % POOLS.length}.${host}`
+}
+
+function ownerRecord(node: string) {
+  const type = RECORDS.layer2Owner.condition
+  return {
+    type,
+    status: 'True',
+    reason: 'Annotated',
+    message: node,
+    lastTransitionTime: '2026-01-01T00:00:00Z',
+  } as const
 }
 
 function toggled(names: ReadonlySet<string>, name: string): Set<string> {
