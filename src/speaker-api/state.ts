@@ -52,7 +52,6 @@ const speakerView = fields({
         outdated: z.optional(flag),
         withoutNdp: z.optional(texts),
         downPeers: z.optional(texts),
-        ignoresLinkPrefix: z.optional(z.literal(true)),
         ignoresStatusRecords: z.optional(z.literal(true)),
         subnets: z.optional(z.union([texts, z.literal('unknown')])),
         addresses: z.optional(z.union([texts, z.literal('unknown')])),

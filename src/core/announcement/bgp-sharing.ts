@@ -8,8 +8,8 @@ import { BgpPaths } from './bgp-paths.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { eligibleNodes, objectionsTo } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { type Choice, choose, preferencesIn } from './preferences.ts'
-import { candidatesOfAny, commonNodeRules, localSharersOf, type Sharer } from './sharing.ts'
+import { type Choice, choose, type Preferences, preferencesIn, type Rule } from './preferences.ts'
+import { candidatesOfAny, localSharersOf, type Sharer, servesRule } from './sharing.ts'
 
 export interface SharedRoute {
   /** By Service key. */
@@ -84,4 +84,19 @@ export class SharedRoutes {
       .filter(name => objectionsTo(name, this.#state).length === 0)
       .filter(name => name === this.#node || paths.reachesRouter(name))
   }
+}
+
+/**
+ * Each Service, from the oldest on, narrows the nodes down to its own. No rule removes the last node, so a Service that
+ * has none of the remaining nodes is left out. `health` applies before the second Service, because a common node that
+ * does not work would take the oldest one down.
+ */
+function commonNodeRules(group: readonly Sharer[], health: readonly Rule[], preferences: Preferences): Rule[] {
+  const narrowing = group.flatMap((sharer, index) => [
+    servesRule(sharer),
+    ...(index === 0 ? health : []),
+    ...preferences.newEndpoints(sharer),
+  ])
+  // A terminating endpoint still serves, so it is no reason to leave a Service out.
+  return [...narrowing, ...group.flatMap(sharer => preferences.terminating(sharer))]
 }

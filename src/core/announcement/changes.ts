@@ -12,11 +12,11 @@ import { mayShareRoutes } from './bgp-sharing.ts'
 import { type ClusterState, lastKnownNode } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
-import { ignoresStatusRecords, limitationOf } from './layer2-candidates.ts'
-import { ndpMatters } from './ndp-links.ts'
+import { lowestLevel } from './levels.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
-import { type NodeReport, outdatedNodes, passesCheck } from './node-report.ts'
+import { type NodeReport, passesCheck } from './node-report.ts'
 import { subnetsIn } from './node-subnets.ts'
+import { outdatedNodes } from './preferences.ts'
 
 export interface Changes {
   /** Other nodes. The `Dependency` of a decision says whether they affect it. */
@@ -65,23 +65,19 @@ export function concernedServices({ pools, ports, subnets }: Changes, services: 
 /** Conditions that turn rules on or off for all nodes. */
 const clusterWideText = memoized((state: ClusterState): string =>
   canonicalText({
-    isLimited: limitationOf(state) !== undefined,
-    ignoresSubnets: subnetsIn(state).limitation !== undefined,
-    ignoresRecordedOwners: subnetsIn(state).hasOlderSpeakers,
-    ignoresStatusRecords: ignoresStatusRecords(state),
+    level: lowestLevel(state),
     nodeAddresses: nodeAddressesText(state),
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     outdated: outdatedNodes(state.reports).map(node => [node, node === state.nodeWithoutApi]),
-    ndpMatters: ndpMatters(state),
     minorities: state.minorities,
     peers: peersText(state.config),
   }),
 )
 
 function nodeAddressesText(state: ClusterState): string {
-  const { nodesByAddress, livingNodes, limitation } = nodeAddressesIn(state)
+  const { nodesByAddress, livingNodes } = nodeAddressesIn(state)
   if (nodesByAddress.size === 0) return ''
-  return canonicalText([[...nodesByAddress].sort(), [...livingNodes].sort(), limitation === undefined])
+  return canonicalText([[...nodesByAddress].sort(), [...livingNodes].sort()])
 }
 
 const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, advertisements: undefined }))

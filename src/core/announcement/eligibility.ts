@@ -8,6 +8,7 @@ import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { type AnnouncementOptions, type ClusterState, lastKnownNode } from './cluster-state.ts'
 import { servingEndpoints } from './endpoints.ts'
+import { sendsNoReport } from './levels.ts'
 
 export interface Eligibility extends Admitted, Candidates {
   /** Advertisements of the pool that match the Service. */
@@ -91,7 +92,7 @@ function select(ads: readonly L2Advertisement[], isFromLink: boolean, state: Clu
 /** Whether the node stays a candidate whichever other nodes become one. */
 export function isUnconditionalCandidate(node: string, eligibility: Eligibility, state: ClusterState): boolean {
   if (!eligibility.candidates.has(node) || lacksInterface(node, eligibility.ads, state.interfaces)) return false
-  return !hasLinkPrefix(eligibility) || !ignoresLinkPrefix(node, state)
+  return !hasLinkPrefix(eligibility) || !sendsNoReport(node, state)
 }
 
 export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
@@ -103,13 +104,8 @@ export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
  * were elected. Empty if no other candidate would remain, as without memberlist, where no speaker has a report.
  */
 function ignoringLinkPrefix(candidates: readonly string[], state: ClusterState): string[] {
-  const ignoring = candidates.filter(node => ignoresLinkPrefix(node, state))
+  const ignoring = candidates.filter(node => sendsNoReport(node, state))
   return ignoring.length < candidates.length ? ignoring : []
-}
-
-function ignoresLinkPrefix(node: string, { reports, absentSpeakers }: ClusterState): boolean {
-  if (reports === undefined) return false
-  return reports.has(node) ? reports.get(node)!.ignoresLinkPrefix === true : !absentSpeakers?.has(node)
 }
 
 /**

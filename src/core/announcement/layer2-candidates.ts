@@ -1,144 +1,127 @@
-/** The candidates of one election, which all Services that share an address have in common. */
+/** Applies the table of `rules.ts` to the candidates of one election. */
 import type { Address } from '../ip/index.ts'
 import { copyOf, recordOf } from '../kubernetes/service-records.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
+import { applies, lowestLevel, whyIgnored } from './levels.ts'
 import { ndpRules } from './ndp-links.ts'
-import { type NodeAddresses, nodeAddressesIn } from './node-addresses.ts'
-import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
-import { type Choice, choose, noCandidateForwards, type Preferences, preferencesIn, type Rule } from './preferences.ts'
-import { candidatesOfAny, commonNodeRules, needsCommonNode, servesRule } from './sharing.ts'
+import { nodeAddressesIn } from './node-addresses.ts'
+import { subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
+import { type Choice, choose, noCandidateForwards, preferencesIn, type Rule } from './preferences.ts'
+import { NARROWING_RULES, type NarrowingRule } from './rules.ts'
+import { candidatesOfAny, needsCommonNode, servesRule } from './sharing.ts'
 
-/** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
+/** Services that share addresses, the oldest first. They have one election. */
+type Group = readonly Eligibility[]
+
+/** `inTurn`: each Service narrows the nodes down to its own, from the oldest on. */
+type RulesFor = (group: Group, inTurn: boolean) => readonly Rule[]
+
+const IN_ORDER = Object.keys(NARROWING_RULES) as readonly NarrowingRule[]
+
+/** These speak of a fault or of maintenance, so an owner says why it announces in spite of them. */
+const WORTH_EXPLAINING: readonly NarrowingRule[] = [
+  'isInSubnet',
+  'canDoNdp',
+  'forwards',
+  'hasApiServer',
+  'usesEndpoints',
+  'isNotTerminating',
+  'isNotDrained',
+]
+
+function implementationsIn(state: ClusterState): Record<NarrowingRule, RulesFor> {
+  const preferences = preferencesIn(state)
+  const subnets = subnetsIn(state)
+  const newEndpoints = (one: Eligibility) => preferences.newEndpoints(one)
+  return {
+    servesOldestService: (group, inTurn) => (inTurn ? [servesRule(group[0]!)] : []),
+    isInSubnet: group => subnets.rulesFor(group.flatMap(subnetBoundAddresses)),
+    canDoNdp: group => group.flatMap(one => ndpRules(one, state)),
+    hasAddress: group => nodeAddressesIn(state).rulesFor(addressesOf(group)),
+    forwards: () => preferences.forwarding,
+    hasApiServer: () => preferences.layer2Outdated,
+    usesEndpoints: (group, inTurn) => (inTurn ? newEndpoints(group[0]!) : group.flatMap(newEndpoints)),
+    servesYoungerServices: (group, inTurn) =>
+      inTurn ? group.slice(1).flatMap(one => [servesRule(one), ...newEndpoints(one)]) : [],
+    isNotTerminating: group => group.flatMap(one => preferences.terminating(one)),
+    isNotDrained: () => preferences.drain,
+    isNotLastResort: () => preferences.lastResort,
+    isPreferredNode: group => group.flatMap(one => preferences.preferredNode(one)),
+  }
+}
+
+/** For one state of the cluster. */
 export class Layer2Candidates {
   readonly #state: ClusterState
-  readonly #preferences: Preferences
-  readonly #subnets: NodeSubnets
-  readonly #nodeAddresses: NodeAddresses
-  /** Why only the rules of builds before 0.1.0 apply; undefined if all apply. */
-  readonly #limitation: string | undefined
-  readonly #ignoresStatusRecords: boolean
-  /** No speaker is known to be upstream's, or of 0.2.0 or earlier. */
-  readonly #allKnowLocalSharing: boolean
+  readonly #implementations: Record<NarrowingRule, RulesFor>
+  /** The rules that all speakers know, in order. */
+  readonly #applying: readonly NarrowingRule[]
 
   constructor(state: ClusterState) {
     this.#state = state
-    this.#preferences = preferencesIn(state)
-    this.#subnets = subnetsIn(state)
-    this.#nodeAddresses = nodeAddressesIn(state)
-    this.#limitation = limitationOf(state)
-    this.#ignoresStatusRecords = ignoresStatusRecords(state)
-    this.#allKnowLocalSharing =
-      !this.#ignoresStatusRecords && (this.#limitation === undefined || state.members === undefined)
+    this.#implementations = implementationsIn(state)
+    this.#applying = IN_ORDER.filter(name => applies(name, state))
   }
 
-  choose(group: readonly Eligibility[]): Choice {
+  choose(group: Group): Choice {
     const rules = this.rulesFor(group)
-    if (this.#servesOldestFirst(group)) return choose(candidatesOfAny(group), rules)
-    if (this.#limitation === undefined) return choose(commonOf(group.map(({ candidates }) => candidates)), rules)
-    // Builds before 0.1.0 apply their rule to each Service by itself.
-    const choices = group.map(({ candidates }) => choose(candidates, rules))
-    const candidates = commonOf(choices.map(choice => choice.candidates))
-    const passedOver = choices.flatMap(choice => [...choice.passedOver]).filter(([node]) => !candidates.has(node))
-    return { candidates, passedOver: new Map(passedOver) }
+    if (this.#isServedInTurn(group)) return choose(candidatesOfAny(group), rules)
+    const sets = group.map(({ candidates }) => candidates)
+    return lowestLevel(this.#state) === 'no report' ? chooseForEach(sets, rules) : choose(commonOf(sets), rules)
   }
 
   /** The most important one first. */
-  rulesFor(group: readonly Eligibility[]): readonly Rule[] {
-    const { drain, lastResort } = this.#preferences
-    const isOldestFirst = this.#servesOldestFirst(group)
-    if (this.#limitation !== undefined) return isOldestFirst ? group.map(servesRule).concat(lastResort) : lastResort
-    const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
-    const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
-    // The node keeps its address even if it is drained or unhealthy: no other owner would stop its kernel's answers.
-    const hasAddress =
-      this.#nodeAddresses.limitation === undefined ? this.#nodeAddresses.rulesFor(addressesOf(group)) : []
-    const health = this.#preferences.layer2Health
-    const first = isOldestFirst
-      ? [...commonNodeRules(group, [...onNetwork, ...hasAddress, ...health], this.#preferences), ...drain]
-      : [...onNetwork, ...hasAddress, ...this.#healthAndDrain(group)]
-    return [...first, ...lastResort, ...preferred]
+  rulesFor(group: Group): readonly Rule[] {
+    const inTurn = this.#isServedInTurn(group)
+    return this.#applying.flatMap(name => this.#implementations[name](group, inTurn))
   }
 
-  #servesOldestFirst(group: readonly Eligibility[]): boolean {
-    return this.#allKnowLocalSharing && needsCommonNode(group)
+  #isServedInTurn(group: Group): boolean {
+    return needsCommonNode(group) && applies('servesOldestService', this.#state)
   }
 
-  /** Speakers that ignore subnets ignore this record too. */
-  recordedOwnerOf(group: readonly Eligibility[]): string | undefined {
-    if (this.#limitation !== undefined || this.#subnets.hasOlderSpeakers) return undefined
-    const read = this.#ignoresStatusRecords ? copyOf : recordOf
+  recordedOwnerOf(group: Group): string | undefined {
+    if (!applies('isOwnerInAnnotation', this.#state)) return undefined
+    const read = applies('isOwnerInStatus', this.#state) ? recordOf : copyOf
     return group.map(({ service }) => read(service, 'layer2Owner')).find(node => node !== undefined)
   }
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */
-  objectionsTo(owner: string, group: readonly Eligibility[]): Reason[] {
-    const overruled = (rules: Rule[], why = 'no other candidate is better') =>
-      rules
-        .flatMap(rule => rule(owner) ?? [])
-        .map(reason => ({ ...reason, message: `${reason.message}; it still announces, because ${why}` }))
-    return [
-      ...overruled(this.#onNetwork(group), this.#limitation ?? this.#subnets.limitation),
-      ...overruled(this.#healthAndDrain(group), this.#limitation),
-    ]
+  objectionsTo(owner: string, group: Group): Reason[] {
+    return WORTH_EXPLAINING.flatMap(name => {
+      const objections = this.#implementations[name](group, false).flatMap(rule => rule(owner) ?? [])
+      return objections.map(reason => {
+        const why = whyIgnored(name, this.#state) ?? 'no other candidate is better'
+        return { ...reason, message: `${reason.message}; it still announces, because ${why}` }
+      })
+    })
   }
 
   /** Empty unless a node has one of the addresses. */
-  nodeAddressReasons(owner: string, group: readonly Eligibility[]): Reason[] {
-    return this.#nodeAddresses.reasonsFor(owner, addressesOf(group), this.#limitation)
+  nodeAddressReasons(owner: string, group: Group): Reason[] {
+    return nodeAddressesIn(this.#state).reasonsFor(owner, addressesOf(group))
   }
 
-  warningsFor(owner: string, group: readonly Eligibility[]): Reason[] {
-    const fails = this.#limitation === undefined && this.#preferences.forwarding.some(rule => rule(owner))
-    const offNetwork = this.#subnets.warningsFor(owner, group.flatMap(subnetBoundAddresses))
+  warningsFor(owner: string, group: Group): Reason[] {
+    const state = this.#state
+    const fails = applies('forwards', state) && preferencesIn(state).forwarding.some(rule => rule(owner))
+    const offNetwork = subnetsIn(state).warningsFor(owner, group.flatMap(subnetBoundAddresses))
     return fails ? [...offNetwork, noCandidateForwards(owner)] : offNetwork
-  }
-
-  /** These come first: a node that is unhealthy or drained may still serve, one that clients cannot reach does not. */
-  #onNetwork(group: readonly Eligibility[]): Rule[] {
-    const inSubnet = this.#subnets.rulesFor(group.flatMap(subnetBoundAddresses))
-    return [...inSubnet, ...group.flatMap(one => ndpRules(one, this.#state))]
-  }
-
-  #healthAndDrain(group: readonly Eligibility[]): Rule[] {
-    const preferences = this.#preferences
-    return [
-      ...preferences.layer2Health,
-      // A terminating endpoint still serves, while a new one may not get traffic yet.
-      ...group.flatMap(one => preferences.newEndpoints(one)),
-      ...group.flatMap(one => preferences.terminating(one)),
-      ...preferences.drain,
-    ]
   }
 }
 
-function addressesOf(group: readonly Eligibility[]): Address[] {
+function addressesOf(group: Group): Address[] {
   return group.flatMap(({ addresses }) => addresses)
 }
 
-/**
- * Speakers that publish no report do not know the rules. If the others applied them, an address would have two owners
- * or none.
- */
-export function limitationOf({
-  members,
-  reports,
-  absentSpeakers,
-}: Pick<ClusterState, 'members' | 'reports' | 'absentSpeakers'>): string | undefined {
-  if (reports === undefined) return undefined
-  if (members === undefined) return 'speakers without memberlist cannot agree on another node'
-  const older = [...members].filter(node => !reports.has(node) && !absentSpeakers?.has(node))
-  if (older.length === 0) return undefined
-  return (
-    `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, ` +
-    'and elect without this rule'
-  )
-}
-
-/** While one speaker knows the recorded owner only from its annotation, all go by that, and elect the same node. */
-export function ignoresStatusRecords({ reports }: ClusterState): boolean {
-  return [...(reports?.values() ?? [])].some(report => report.ignoresStatusRecords)
+/** Builds before 0.1.0 apply their rule to each Service by itself, and so do all releases beside them. */
+function chooseForEach(sets: readonly ReadonlySet<string>[], rules: readonly Rule[]): Choice {
+  const choices = sets.map(candidates => choose(candidates, rules))
+  const candidates = commonOf(choices.map(choice => choice.candidates))
+  const passedOver = choices.flatMap(choice => [...choice.passedOver]).filter(([node]) => !candidates.has(node))
+  return { candidates, passedOver: new Map(passedOver) }
 }
 
 /** The nodes that can serve all Services, or if there is none, the nodes that can serve any. */

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FIRST, followingPool, SECOND } from '../../testing/controller/link-prefix.ts'
 import { aClusterState, anEndpoint, aService, NODES } from '../../testing/speaker/cluster-state.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { formatAddress } from '../ip/index.ts'
-import { admit, type ClusterState, explainLayer2, type NodeReport } from './index.ts'
+import { admit, type ClusterState, explainLayer2 } from './index.ts'
 
 const annotations = { 'metallb.io/ip-allocated-from-pool': 'p' }
 const HOSTS = Array.from({ length: 30 }, (_, index) => `${1000 + index}`)
-const REPORT: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
 
 function announced(prefixes: string[], ...ips: string[]): string[] | string {
   const admission = admit(aService({ ips, annotations }), { pools: [followingPool(prefixes)], l2Advertisements: [] })
@@ -49,10 +49,7 @@ for (const balanced of [false, true])
   })
 
 test('speakers of upstream and of builds before 0.1.0 are not elected for such addresses, but for all others', () => {
-  const reports = new Map([
-    ['node-a', REPORT],
-    ['node-b', { ...REPORT, ignoresLinkPrefix: true as const }],
-  ])
+  const reports = new Map([['node-a', aReport()]])
   const ipv6 = HOSTS.map(host => [`2001:db8:1::${host}`])
   assert.deepEqual(new Set(owners([FIRST], ipv6, { reports })), new Set(['node-a']))
   const ipv4 = HOSTS.map((_, index) => [`192.0.2.${index}`])

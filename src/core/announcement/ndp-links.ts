@@ -8,7 +8,7 @@ import { shortenName } from '../kubernetes/labels.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, selectedInterfaces } from './eligibility.ts'
-import { hasSpeakersUpTo040, type NodeReport } from './node-report.ts'
+import type { NodeReport } from './node-report.ts'
 import type { Rule } from './preferences.ts'
 
 /** In `withoutNdp`, for advertisements without interfaces: all links lack NDP, or one in an IPv6 subnet does. */
@@ -46,15 +46,14 @@ function mayHaveLinkTo(address: Address, { subnets = [] }: NodeReport): boolean 
     .some(({ family, length, network }) => family === 'ipv6' && prefixOf(address, length).network === network)
 }
 
-/** Whether some node lacks NDP, and all speakers elect by that. */
-export const ndpMatters = memoized(
-  ({ reports = new Map<string, NodeReport>() }: ClusterState) =>
-    [...reports.values()].some(({ withoutNdp }) => withoutNdp) && !hasSpeakersUpTo040(reports),
+/** Mostly no node lacks NDP, and decisions then need no rule. */
+const lacksNdpAnywhere = memoized(({ reports }: ClusterState): boolean =>
+  [...(reports?.values() ?? [])].some(({ withoutNdp }) => withoutNdp),
 )
 
 export function ndpRules({ ads, addresses }: Eligibility, state: ClusterState): Rule[] {
   const address = addresses.find(({ family }) => family === 'ipv6')
-  if (address === undefined || !ndpMatters(state)) return []
+  if (address === undefined || !lacksNdpAnywhere(state)) return []
   const usableOn = (node: string) => {
     const selected = selectedInterfaces(ads, node)
     return selected === 'all' ? selected : [...selected].filter(name => state.interfaces?.get(node)?.has(name))

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anAdvertisement, aService, NODES } from '../../testing/speaker/cluster-state.ts'
+import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
 import { Winners } from '../election/index.ts'
 import {
   DRAIN_LABEL,
@@ -13,7 +14,11 @@ import { type Admitted, admit, type ClusterState, explainLayer2, Layer2Planner, 
 
 const PLAIN = aClusterState({})
 const [FIRST, SECOND, LAST] = explainLayer2(PLAIN.service, PLAIN).order as [string, string, string]
-const OLD_RELEASE: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+
+/** The reports of a cluster in which one speaker is of an earlier release. */
+function beside(release: keyof typeof AS_RELEASE): Map<string, NodeReport> {
+  return new Map(NODES.map(node => [node, aReport(node === SECOND ? AS_RELEASE[release] : {})]))
+}
 
 /** Checks that speakers, `explain` and `plan` agree. */
 function elect(annotations: Record<string, string>, change: Partial<ClusterState> = {}, records?: Service['records']) {
@@ -47,10 +52,8 @@ const LOSSES: Record<string, Partial<ClusterState>> = {
   'its speaker is gone': { members: new Set([FIRST, SECOND]) },
   'it is drained': { nodes: new Map([...PLAIN.nodes, [LAST, aNode(LAST, { labels: { [DRAIN_LABEL]: '' } })]]) },
   'an advertisement prefers another node': { config: { ...PLAIN.config, l2Advertisements: [preferFirst] } },
-  "upstream's speaker runs": { reports: new Map([[LAST, { ...OLD_RELEASE, subnets: [] }]]) },
-  'a speaker of 0.1.0 runs': {
-    reports: new Map(NODES.map(node => [node, node === SECOND ? OLD_RELEASE : { ...OLD_RELEASE, subnets: 'unknown' }])),
-  },
+  "upstream's speaker runs": { reports: new Map([[LAST, aReport()]]) },
+  'a speaker of 0.1.0 runs': { reports: beside('0.1.0') },
 }
 for (const [name, change] of Object.entries(LOSSES))
   test(`the recorded owner loses the address if ${name}`, () => {
@@ -65,8 +68,6 @@ const IN_STATUS: Service['records'] = {
   lastIps: { value: 'current', copy: 'Annotated' },
   layer2Owner: { value: LAST, copy: 'Annotated' },
 }
-const WITH_0_2_0 = new Map<string, NodeReport>(NODES.map(node => [node, { ...OLD_RELEASE, subnets: [] }]))
-WITH_0_2_0.set(SECOND, { ...OLD_RELEASE, subnets: [], ignoresStatusRecords: true })
 
 const COPIES: [name: string, annotations: Record<string, string>, owner: string, ownerWithOldSpeaker: string][] = [
   ['all annotations were removed', {}, LAST, FIRST],
@@ -75,7 +76,7 @@ const COPIES: [name: string, annotations: Record<string, string>, owner: string,
   ["only the owner's annotation was removed", { [LAST_IPS_ANNOTATION]: 'current' }, FIRST, FIRST],
 ]
 for (const [name, annotations, owner, ownerWithOldSpeaker] of COPIES)
-  test(`the owner, without and with a speaker of 0.2.0, when ${name}`, () => {
-    assert.equal(elect(annotations, {}, IN_STATUS).owner, owner)
-    assert.equal(elect(annotations, { reports: WITH_0_2_0 }, IN_STATUS).owner, ownerWithOldSpeaker)
+  test(`the owner, beside a speaker of 0.3.0 and of 0.2.0, when ${name}`, () => {
+    assert.equal(elect(annotations, { reports: beside('0.3.0') }, IN_STATUS).owner, owner)
+    assert.equal(elect(annotations, { reports: beside('0.2.0') }, IN_STATUS).owner, ownerWithOldSpeaker)
   })

@@ -10,6 +10,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
+import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
 import { formatAddress, formatPrefix, parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import {
@@ -23,13 +24,7 @@ import {
 } from './index.ts'
 
 const IP = '192.168.1.240'
-const HEALTHY: NodeReport = {
-  forwarding: 'confirmed',
-  failingPorts: [],
-  drainCordoned: false,
-  subnets: [],
-  addresses: [],
-}
+const HEALTHY = aReport()
 
 interface Change extends Scenario {
   /** Changes node-b, which has the address in its status. */
@@ -81,7 +76,7 @@ const CASES: [name: string, change: Change, candidates: string][] = [
   ['the node is ready and has no speaker', WITHOUT_SPEAKER, ''],
   ['the node is tainted as shut down', { ...WITHOUT_SPEAKER, node: { shutDown: true } }, 'ac'],
   ['only its kubelet has failed', { ...LOCAL, node: { ready: false } }, ''],
-  ['a speaker is of 0.3.0', floatingBeside({ addresses: undefined }), 'abc'],
+  ['a speaker is of 0.3.0', floatingBeside(AS_RELEASE['0.3.0']), 'abc'],
   ["a speaker is upstream's", floatingBeside(null), 'abc'],
   ["another node wins beside upstream's speaker", { reported: { 'node-c': null } }, ''],
   ['a speaker has too many addresses to list', { reported: { 'node-c': { addresses: 'unknown' } } }, 'b'],
@@ -104,7 +99,7 @@ test('the owner and the other nodes give the same reason', () => {
 
 for (const [change, why] of [
   [LOCAL_FLOATING, /node node-a announces it, because that node cannot$/],
-  [{ ...LOCAL, ...floatingBeside({ addresses: undefined }) }, /the speakers on node-c are of an earlier release/],
+  [{ ...LOCAL, ...floatingBeside(AS_RELEASE['0.3.0']) }, /the speakers on node-c are of an earlier release/],
 ] as const)
   test(`another owner says: ${why.source}`, () => {
     const { planner, admitted } = plan(change)
@@ -118,7 +113,7 @@ test('clients stay with the node while its speaker restarts', () => {
 })
 
 test('all decisions are repeated when a node gets the address, and when the last old speaker is updated', () => {
-  const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': { addresses: undefined } } }]
+  const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': AS_RELEASE['0.3.0'] } }]
   for (const change of before) assert.equal(changesBetween(plan(change).state, plan().state, 'node-a'), 'all')
 })
 

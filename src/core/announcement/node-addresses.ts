@@ -11,6 +11,7 @@ import { poolHas } from '../link-prefix/index.ts'
 import type { Reason } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { whyIgnored } from './levels.ts'
 import type { Rule } from './preferences.ts'
 
 export const nodeAddressesIn = memoized((state: ClusterState) => new NodeAddresses(state))
@@ -20,17 +21,14 @@ const inPools = memoized(({ pools }: Config) =>
 )
 
 export class NodeAddresses {
-  /** Why the rule must not decide elections although some speakers know it; undefined if it may. */
-  readonly limitation: string | undefined
   /** For each address of a pool that nodes have: these nodes, sorted. */
   readonly nodesByAddress = new Map<string, readonly string[]>()
   /** For each address of a pool that living nodes list and really have: the first of these nodes by name. */
   readonly livingNodes = new Map<string, string>()
+  readonly #state: ClusterState
 
   constructor(state: ClusterState) {
-    const older = [...(state.reports ?? [])].flatMap(([node, { addresses }]) => (addresses === undefined ? node : []))
-    if (older.length > 0)
-      this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and ignore this rule`
+    this.#state = state
     const ofPools = inPools(state.config)
     const inStatus = [...state.nodes.values()].flatMap(node =>
       ofPools(node).map(address => ({ node: node.name, address })),
@@ -66,11 +64,11 @@ export class NodeAddresses {
   }
 
   /** Says that the owner has one of the addresses, or why it announces the address of another node. */
-  reasonsFor(owner: string, addresses: readonly Address[], limitation = this.limitation): Reason[] {
+  reasonsFor(owner: string, addresses: readonly Address[]): Reason[] {
     const announced = addresses.filter(address => this.mayAnnounce(owner, address))
     return this.#among(announced).map(({ ip, nodes, reason }) => {
       if (nodes.includes(owner)) return reason
-      const why = limitation ?? 'that node cannot'
+      const why = whyIgnored('hasAddress', this.#state) ?? 'that node cannot'
       return { ...reason, message: `${belongsTo(ip, nodes)}; node ${owner} announces it, because ${why}` }
     })
   }

@@ -8,19 +8,12 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
-import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport } from './index.ts'
+import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport, outdatedNodes } from './index.ts'
 
-const HEALTHY: NodeReport = {
-  forwarding: 'confirmed',
-  failingPorts: [],
-  drainCordoned: false,
-  subnets: [],
-  outdated: false,
-}
 const OUTDATED = { outdated: true }
 const NO_NDP = { withoutNdp: ['*', 'eth0'] }
 const ON_LINK = { subnets: ['2001:db8::/64'] }
-const OF_040 = { outdated: undefined }
 const IPV6 = { service: aService({ ips: ['2001:db8::1'] }) }
 const naming = (...names: string[]) => ({ ...IPV6, ads: [anAdvertisement({ interfaces: new Set(names) })] })
 
@@ -29,14 +22,13 @@ function stateOf(reported: Partial<NodeReport>[], scenario: Scenario = {}) {
   const endpoints = [anEndpoint('node-a'), anEndpoint('node-a', true, 'fd00::1')]
   return {
     ...aClusterState({ endpoints, ...scenario }),
-    reports: new Map(NODES.map((node, i) => [node, { ...HEALTHY, ...reported[i] }])),
+    reports: new Map(NODES.map((node, i) => [node, aReport(reported[i])])),
     interfaces: new Map(NODES.map(node => [node, new Set(['eth0', 'eth1'])])),
   }
 }
 
 const CASES: [name: string, candidates: string, reported: Partial<NodeReport>[], scenario?: Scenario][] = [
   ['a node is outdated', 'bc', [OUTDATED]],
-  ['it is outdated beside a speaker of 0.4.0', 'abc', [OUTDATED, OF_040]],
   ['it is outdated, and the only candidate', 'a', [OUTDATED], { service: aService({ localTrafficPolicy: true }) }],
   [
     'it is outdated, and the others do not forward',
@@ -46,7 +38,6 @@ const CASES: [name: string, candidates: string, reported: Partial<NodeReport>[],
   ['a node lacks NDP', 'bc', [NO_NDP], IPV6],
   ['it lacks NDP, and the address is IPv4', 'abc', [NO_NDP]],
   ['it lacks NDP only on another network', 'abc', [{ ...NO_NDP, ...ON_LINK }, ON_LINK, ON_LINK], IPV6],
-  ['it lacks NDP beside a speaker of 0.4.0', 'abc', [NO_NDP, OF_040], IPV6],
   ['it lacks NDP on the only named interface that it has', 'bc', [NO_NDP], naming('eth0', 'eth9')],
   ['it lacks NDP on one of two named interfaces', 'abc', [NO_NDP], naming('eth0', 'eth1')],
 ]
@@ -57,9 +48,9 @@ for (const [name, expected, reported, scenario] of CASES)
     assert.equal(order.toSorted().join('').replaceAll('node-', ''), expected)
   })
 
-test('all decisions are repeated when the last speaker of 0.4.0 is updated, if a rule then applies', () => {
-  for (const report of [OUTDATED, NO_NDP])
-    assert.equal(changesBetween(stateOf([report, OF_040]), stateOf([report]), 'node-c'), 'all')
+test('routes avoid an outdated node only once the last speaker of 0.4.0 is updated', () => {
+  assert.deepEqual(outdatedNodes(stateOf([OUTDATED, AS_RELEASE['0.4.0']]).reports), [])
+  assert.deepEqual(outdatedNodes(stateOf([OUTDATED]).reports), ['node-a'])
 })
 
 test('an outdated node decides again when the API server is back', () => {

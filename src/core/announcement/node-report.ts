@@ -30,22 +30,11 @@ export interface NodeReport {
   readonly downPeers?: readonly string[]
   /** Its speaker has `--drain-cordoned`. */
   readonly drainCordoned: boolean
-  /** Its speaker is of a release that does not announce addresses with a prefix from a link. */
-  readonly ignoresLinkPrefix?: true
-  /**
-   * Its speaker is of a release that reads the controller's records only from a Service's annotations. These releases
-   * also ignore `metallb.io/share-local-services`, and publish no `downPeers` while all nodes pass the check.
-   */
+  /** Its speaker is of 0.2.0 or earlier, and reads the controller's records only from a Service's annotations. */
   readonly ignoresStatusRecords?: true
-  /**
-   * The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many to list. Absent if its
-   * speaker is of a release that elects without them.
-   */
+  /** The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many. Absent in 0.1.0. */
   readonly subnets?: readonly string[] | 'unknown'
-  /**
-   * The addresses of pools that are on its LAN interfaces; `unknown` if there are too many to list. Absent if its
-   * speaker is of a release that does not prefer the node that has an address.
-   */
+  /** The addresses of pools that are on its LAN interfaces; `unknown` if there are too many. Absent up to 0.3.0. */
   readonly addresses?: readonly string[] | 'unknown'
 }
 
@@ -72,11 +61,6 @@ export function isPeerDown(report: NodeReport | undefined, name: string): boolea
   return report?.downPeers?.some(tag => tag === ALL_PEERS || tag === peerTag(name)) ?? false
 }
 
-/** Whether the speaker publishes `downPeers` whenever the route of another node depends on its sessions. */
-export function reportsSessions(report: NodeReport | undefined): boolean {
-  return report !== undefined && !report.ignoresStatusRecords
-}
-
 export function passesCheck(report: Pick<NodeReport, 'forwarding'> | undefined): boolean {
   return report?.forwarding === 'confirmed' || report?.forwarding === 'assumed'
 }
@@ -88,15 +72,4 @@ export function passesCheck(report: Pick<NodeReport, 'forwarding'> | undefined):
 export function nodesNotForwarding(reports: ReadonlyMap<string, NodeReport>): Set<string> {
   if (![...reports.values()].some(passesCheck)) return new Set()
   return new Set([...reports].flatMap(([node, { forwarding }]) => (forwarding === 'failed' ? node : [])))
-}
-
-/** These elect without `outdated` and `withoutNdp`, so all other speakers must do the same. */
-export function hasSpeakersUpTo040(reports: ReadonlyMap<string, NodeReport>): boolean {
-  return [...reports.values()].some(({ outdated }) => outdated === undefined)
-}
-
-/** The nodes that are passed over because they have lost the API server, sorted. */
-export function outdatedNodes(reports: ReadonlyMap<string, NodeReport> = new Map()): string[] {
-  if (hasSpeakersUpTo040(reports)) return []
-  return [...reports].flatMap(([node, { outdated }]) => (outdated ? node : [])).sort()
 }

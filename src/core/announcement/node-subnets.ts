@@ -22,10 +22,6 @@ const subnetsOf = memoized((reports: ReadonlyMap<string, NodeReport>) => new Nod
 
 /** The subnets of all nodes, for one set of reports. Addresses in the same subnets get the same `Rule` object. */
 export class NodeSubnets {
-  /** Why the rule must not decide elections although some speakers know it; undefined if it may. */
-  readonly limitation: string | undefined
-  /** Some speaker is of a release that does not know the rule. */
-  readonly hasOlderSpeakers: boolean
   /** Every subnet that some node has. */
   readonly all: ReadonlySet<string>
   /** Nodes that list their subnets. No other node is passed over, such as one whose speaker restarts. */
@@ -35,10 +31,8 @@ export class NodeSubnets {
   readonly #rules = new Map<string, readonly Rule[]>()
 
   constructor(reports: ReadonlyMap<string, NodeReport> = new Map()) {
-    const older: string[] = []
     const nodesIn = new Map<string, string[]>()
     for (const [node, { subnets }] of reports) {
-      if (subnets === undefined) older.push(node)
       if (subnets === undefined || subnets === 'unknown') continue
       this.#listing.add(node)
       for (const text of subnets) entryOf(nodesIn, text, () => []).push(node)
@@ -50,9 +44,6 @@ export class NodeSubnets {
       const networks = entryOf(this.#subnets[prefix.family], prefix.length, () => new Map())
       networks.set(prefix.network, { text, nodes })
     }
-    this.hasOlderSpeakers = older.length > 0
-    if (this.hasOlderSpeakers && this.#listing.size > 0)
-      this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and ignore subnets`
   }
 
   /**

@@ -8,6 +8,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
+import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
 import { formatCommunity } from '../config/index.ts'
 import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
@@ -46,7 +47,7 @@ interface Given extends Scenario {
 
 function stateOf({ reports = {}, gained, leaving, peers = [TOR], advertisedTo, ...scenario }: Given) {
   const state = aClusterState({ endpoints: READY, ...scenario })
-  const healthy: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+  const healthy = aReport()
   const advertisement = {
     name: 'bgp',
     pools: new Set(['p']),
@@ -179,7 +180,7 @@ for (const [name, given, layer2, bgp] of CASES)
 
 const EDGE = peer('edge', '10.0.0.2', FIRST)
 const othersLack = (name: string) => ({ [SECOND]: { downPeers: [name] }, [THIRD]: { downPeers: [name] } })
-const OTHERS_OF_0_2 = { [SECOND]: { ignoresStatusRecords: true }, [THIRD]: { ignoresStatusRecords: true } } as const
+const OTHERS_OF_0_2 = { [SECOND]: AS_RELEASE['0.2.0'], [THIRD]: AS_RELEASE['0.2.0'] }
 
 const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdrawn'][] = [
   ['no other node has a peer', { peers: [EDGE] }, 'kept'],

@@ -6,7 +6,9 @@ import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { drainOf } from './drain.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { nodesNotForwarding, outdatedNodes, passesCheck } from './node-report.ts'
+import { isAtLeast, levelOf } from './levels.ts'
+import { type NodeReport, nodesNotForwarding, passesCheck } from './node-report.ts'
+import { RULES } from './rules.ts'
 
 /** Returns why the node should be passed over; undefined if it should not. */
 export type Rule = (node: string) => Reason | undefined
@@ -49,22 +51,29 @@ export const preferencesIn = memoized((state: ClusterState) => new Preferences(s
 export class Preferences {
   /** Against nodes on which kube-proxy is not healthy. */
   readonly forwarding: readonly Rule[]
+  /**
+   * Against nodes that have lost the API server. In layer 2 such a node never passes itself over, because it would not
+   * learn that the others can no longer announce. It yields for as long as one of them answers.
+   */
+  readonly layer2Outdated: readonly Rule[]
   /** Against nodes in maintenance. */
   readonly drain: readonly Rule[]
   /** Against nodes in hold-down or without a Node object. */
   readonly lastResort: readonly Rule[]
   readonly #outdatedNodes: readonly (string | undefined)[]
-  readonly #health: readonly Rule[]
+  readonly #bgpHealth: readonly Rule[]
   readonly #state: ClusterState
 
   constructor(state: ClusterState) {
     this.#state = state
-    const { members, nodes, reports = new Map() } = state
+    const { members, nodes, nodeWithoutApi, reports = new Map<string, NodeReport>() } = state
     const names = [...(members ?? nodes.keys())]
     this.forwarding = ruleOf([...nodesNotForwarding(reports)], notForwarding)
     const outdated = outdatedNodes(reports)
     this.#outdatedNodes = outdated
-    this.#health = [...this.forwarding, ...ruleOf(outdated, nodeOutdated)]
+    this.#bgpHealth = [...this.forwarding, ...ruleOf(outdated, nodeOutdated)]
+    const reporting = [...reports].flatMap(([node, report]) => (report.outdated ? node : []))
+    this.layer2Outdated = reporting.some(node => node === nodeWithoutApi) ? [] : ruleOf(reporting, nodeOutdated)
     this.drain = ruleOf(names, name => drainOf(name, state))
     this.lastResort = ruleOf(names, name => lastResortReason(name, state))
   }
@@ -77,15 +86,7 @@ export class Preferences {
     const isOutdated = (node: string | undefined) => this.#outdatedNodes.includes(node)
     const hasNoOtherPod = (one: Admitted) =>
       servingEndpoints(one, this.#state).every(({ nodeName }) => isOutdated(nodeName))
-    return isOutdated(this.#state.nodeWithoutApi) && group.some(hasNoOtherPod) ? this.forwarding : this.#health
-  }
-
-  /**
-   * In layer 2 an outdated node never passes itself over, because it would not learn that the others can no longer
-   * announce. It yields for as long as one of them answers.
-   */
-  get layer2Health(): readonly Rule[] {
-    return this.#outdatedNodes.includes(this.#state.nodeWithoutApi) ? this.forwarding : this.#health
+    return isOutdated(this.#state.nodeWithoutApi) && group.some(hasNoOtherPod) ? this.forwarding : this.#bgpHealth
   }
 
   /** With policy Local: against nodes whose kube-proxy may not use their new endpoint yet. */
@@ -123,6 +124,15 @@ export class Preferences {
     }
     return [node => (node === preferred ? undefined : reason)]
   }
+}
+
+/**
+ * The nodes that have lost the API server, sorted. It is empty while a speaker does not know that rule, so that all
+ * speakers choose the same nodes for a shared route. Upstream's speakers take no part in that choice.
+ */
+export function outdatedNodes(reports: ReadonlyMap<string, NodeReport> = new Map()): string[] {
+  if (![...reports.values()].every(report => isAtLeast(levelOf(report), RULES.hasApiServer.level))) return []
+  return [...reports].flatMap(([node, { outdated }]) => (outdated ? node : [])).sort()
 }
 
 /** A rule that does not depend on the Service. */

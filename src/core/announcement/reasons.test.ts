@@ -11,6 +11,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import type { BgpAdvertisement } from '../config/index.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import { formatReason, type Reason } from '../reasons/reason.ts'
@@ -40,7 +41,7 @@ function stateOf({ ad, node, report, ...scenario }: Given) {
   })
   const everywhere = { pools: new Set(['p']), nodes: new Set(NODES) }
   const advertisements = ['bgp', 'bgp-too'].map(name => aBgpAdvertisement({ name, ...everywhere, ...ad }))
-  const healthy: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+  const healthy = aReport()
   const reports: ClusterState['reports'] = new Map(
     NODES.map(name => [name, name === 'node-a' ? { ...healthy, ...report } : healthy]),
   )

@@ -4,7 +4,7 @@ import { byAge, handlesClass, type Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
 import { type Admitted, admit, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
-import type { Preferences, Rule } from './preferences.ts'
+import type { Rule } from './preferences.ts'
 
 /** A Service with the nodes that could announce it if it had its addresses alone. */
 export interface Sharer extends Admitted {
@@ -40,21 +40,6 @@ export function localSharersOf(admitted: Admitted, state: ClusterState): Admitte
   if (!admitted.pool.shareLocalServices) return undefined
   const group = sharersOf(admitted, state)
   return needsCommonNode(group) ? group.sort((a, b) => byAge(a.service, b.service)) : undefined
-}
-
-/**
- * Each Service, from the oldest on, narrows the nodes down to its own. No rule removes the last node, so a Service that
- * has none of the remaining nodes is left out. `health` applies before the second Service, because a common node that
- * does not work would take the oldest one down.
- */
-export function commonNodeRules(group: readonly Sharer[], health: readonly Rule[], preferences: Preferences): Rule[] {
-  const narrowing = group.flatMap((sharer, index) => [
-    servesRule(sharer),
-    ...(index === 0 ? health : []),
-    ...preferences.newEndpoints(sharer),
-  ])
-  // A terminating endpoint still serves, so it is no reason to leave a Service out.
-  return [...narrowing, ...group.flatMap(sharer => preferences.terminating(sharer))]
 }
 
 /** Against nodes that cannot serve the Service. */

@@ -30,7 +30,15 @@ export interface Facts {
   readonly silent: readonly Silent[]
 }
 
-const NO_OBJECTION: NodeReport = { forwarding: 'unknown', failingPorts: [], drainCordoned: false }
+/** The report of a speaker of this release, to which no rule objects. */
+const NO_OBJECTION: NodeReport = {
+  forwarding: 'unknown',
+  failingPorts: [],
+  drainCordoned: false,
+  outdated: false,
+  subnets: 'unknown',
+  addresses: 'unknown',
+}
 
 export class Situation {
   readonly facts: Facts

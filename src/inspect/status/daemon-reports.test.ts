@@ -21,17 +21,13 @@ import {
   withMetadata,
 } from '../../testing/kubernetes/cluster-objects.ts'
 import { aDataPlane } from '../../testing/speaker/data-planes.ts'
+import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
 import { type Model, openConsole } from '../console/index.ts'
 import { listCluster } from '../source/index.ts'
 import { type ClusterStatus, observe, statusOf } from './index.ts'
 
 const options = { hash: sha256 }
-const HEALTHY: NodeReport = {
-  forwarding: 'confirmed',
-  failingPorts: [],
-  drainCordoned: false,
-  subnets: ['192.0.2.0/24'],
-}
+const HEALTHY = aReport({ subnets: ['192.0.2.0/24'] })
 const OWNER = announcement('ServiceL2Status', 'web', 'n1')
 
 /** n1 announces web. Only the speaker on n2 answers. */
@@ -59,7 +55,7 @@ async function findingsIn(live: FakeLiveCluster): Promise<string[]> {
 const REPORTS: [what: string, n1: Partial<NodeReport>, n2: Partial<NodeReport>, findings: string[]][] = [
   ['healthy nodes', {}, {}, []],
   ['a dead kube-proxy', { forwarding: 'failed' }, {}, ['warn kubeProxyUnhealthy n1']],
-  ['an outdated node', { outdated: true }, { outdated: false }, ['warn speakerLacksApiServer n1']],
+  ['an outdated node', { outdated: true }, {}, ['warn speakerLacksApiServer n1']],
   ['an IPv4 address on a node without NDP', { withoutNdp: ['*'] }, {}, []],
   ['a cluster without kube-proxy', { forwarding: 'failed' }, { forwarding: 'failed' }, []],
   ['an owner without the subnet', { subnets: [] }, {}, ['warn ownerOffNetwork n1 default/web']],
@@ -86,7 +82,7 @@ test('a blocked check is a problem if an enabled option needs it, and otherwise 
 test('a speaker of 0.1.0, which knows no subnets, does not hide an owner without one', async () => {
   const live = clusterWith([node('n3'), speakerPod('n3')], { subnets: [] })
   const { podAnswer } = live
-  const report = { ...HEALTHY, subnets: undefined }
+  const report = { ...HEALTHY, ...AS_RELEASE['0.1.0'] }
   const older = aView('n3', { speaker: { reports: { n1: report, n2: report, n3: report } } })
   live.podAnswer = (server, path) => (server.name === 'speaker-n3' ? older : podAnswer(server, path))
   assert.deepEqual(await findingsIn(live), ['warn ownerOffNetwork n1 default/web'])

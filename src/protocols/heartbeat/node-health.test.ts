@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NodeReport } from '../../core/announcement/index.ts'
+import { levelOf, type NodeReport } from '../../core/announcement/index.ts'
 import { decodeHealth, decodeHeartbeat, encodeHealth, encodeHeartbeat, type Heartbeat } from './index.ts'
 
 const REPORT: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
@@ -18,7 +18,6 @@ const PACKET: Heartbeat = {
 }
 
 const CASES: [entries: string, report: Partial<NodeReport>][] = [
-  [':confirmed', { ignoresLinkPrefix: true, ignoresStatusRecords: true }],
   [':confirmed :prefix', { ignoresStatusRecords: true }],
   [':31000 :assumed :cordon :prefix :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
   [':!tor :confirmed :portless :prefix :rec', { portless: true, downPeers: ['tor'] }],
@@ -36,6 +35,20 @@ for (const [entries, change] of CASES)
     const bytes = encodeHeartbeat({ ...PACKET, interfaces: [...entries.split(' '), 'eth0'] })
     assert.deepEqual(encodeHeartbeat(packet), bytes)
     assert.deepEqual(decodeHeartbeat(bytes), packet)
+  })
+
+/** What each release sends about a healthy node without subnets. */
+const RELEASES = {
+  'no report': 'eth0',
+  '0.1.0': ':confirmed :prefix eth0',
+  '0.2.0': ':=0 :confirmed :prefix eth0',
+  '0.3.0': ':=0 :confirmed :prefix :rec eth0',
+  '0.4.0': ':=0 :@0 :confirmed :prefix :rec eth0',
+  '0.5.0': ':=0 :@0 :api :confirmed :prefix :rec eth0',
+}
+for (const [level, entries] of Object.entries(RELEASES))
+  test(`the level of ${entries} is ${level}`, () => {
+    assert.equal(levelOf(decodeHealth(entries.split(' ')).report), level)
   })
 
 test('subnets of every length arrive', () => {

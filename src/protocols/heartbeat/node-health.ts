@@ -20,7 +20,7 @@ const OUTDATED = ':noapi'
 const WITHOUT_NDP = ':-'
 /** Followed by the tag of a BGPPeer. */
 const PEER_DOWN = ':!'
-/** Every speaker that announces addresses with a prefix from a link says so. */
+/** Every release says this. Those up to 0.5.0 give a node without it no address with a prefix from a link. */
 const LINK_PREFIX = ':prefix'
 /** Every speaker that reads the controller's records from a Service's status says so. */
 const STATUS_RECORDS = ':rec'
@@ -56,7 +56,7 @@ function isOfReport(entry: string): boolean {
 
 function encodeReport(report: NodeReport): string[] {
   const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets), ...encodeAddresses(report.addresses)]
-  if (!report.ignoresLinkPrefix) entries.push(LINK_PREFIX)
+  entries.push(LINK_PREFIX)
   if (!report.ignoresStatusRecords) entries.push(STATUS_RECORDS)
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
@@ -86,7 +86,6 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     ...(entries.includes(OUTDATED) && { outdated: true }),
     ...(withoutNdp.length > 0 && { withoutNdp }),
     ...(downPeers.length > 0 && { downPeers }),
-    ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
     ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),
     ...(subnets && { subnets }),
     ...(addresses && { addresses }),

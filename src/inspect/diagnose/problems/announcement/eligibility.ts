@@ -3,10 +3,10 @@
 import { parseNode } from '../../../../api/index.ts'
 import {
   drainReason,
-  limitationOf,
   nodesNotForwarding,
   notForwarding,
   objections,
+  whyIgnored,
 } from '../../../../core/announcement/index.ts'
 import { EXCLUDE_LABEL } from '../../../../core/kubernetes/service.ts'
 import type { Reason, ReasonCode } from '../../../../core/reasons/reason.ts'
@@ -61,7 +61,8 @@ export const ELIGIBILITY = defineProblems([
       const view = stateOf(subject)?.speaker
       const { members, reports = {} } = view ?? {}
       const limitation =
-        view && limitationOf({ members: members && new Set(members), reports: new Map(Object.entries(reports)) })
+        view &&
+        whyIgnored('isNotDrained', { members: members && new Set(members), reports: new Map(Object.entries(reports)) })
       const effect = limitation
         ? `but layer 2 ignores that, because ${limitation}`
         : 'so it answers only for addresses that no other node can take, and asks routers to prefer other nodes'
