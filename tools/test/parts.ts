@@ -57,6 +57,7 @@ const TABLE: readonly Row[] = [
   ['slow/keep-connections', 'weekly', 6.5, 'slow test/e2e/node-agent/keep-connections.slow.test.ts'],
   ['slow/lasting-faults', 'weekly', 2.8, 'slow test/e2e/endurance/lasting-faults.slow.test.ts'],
   ['slow/leaks', 'weekly', 1.4, 'slow test/e2e/endurance/leaks.slow.test.ts'],
+  ['slow/other-speakers', 'weekly', 2.6, 'slow test/e2e/failover/other-speakers.slow.test.ts'],
   ['slow/page', 'weekly', 4, 'slow test/e2e/inspect/page.slow.test.ts'],
   ['slow/paused-machine', 'weekly', 0.7, 'slow test/e2e/failover/paused-machine.slow.test.ts'],
   ['slow/planted', 'weekly', 0.8, 'slow test/simulation/planted/planted.slow.test.ts'],
