@@ -17,6 +17,7 @@ import type { ClusterStatus } from '../../src/inspect/status/index.ts'
 import type { ListOptions } from '../../src/ports/index.ts'
 import { ARCHITECTURES } from '../image/layers.ts'
 import type { Kubeconfig } from './kubeconfig.ts'
+import { explainForbidden } from './permissions.ts'
 import { type ExecOptions, exec, shellLine } from './programs.ts'
 
 export const NAMESPACE = 'metallb-system'
@@ -72,11 +73,11 @@ export class Cluster {
 
   kubectl(args: readonly string[], options?: ExecOptions): Promise<string> {
     // These flags come first, because the arguments may name another namespace, or end with a command for a Pod.
-    return exec(['kubectl', ...this.#flagsOf('kubectl'), ...args], options)
+    return exec(['kubectl', ...this.#flagsOf('kubectl'), ...args], options).catch(rethrowExplained)
   }
 
   helm(args: readonly string[], options?: ExecOptions): Promise<string> {
-    return exec(['helm', ...args, ...this.#flagsOf('helm')], options)
+    return exec(['helm', ...args, ...this.#flagsOf('helm')], options).catch(rethrowExplained)
   }
 
   metallbctl(args: readonly string[], options?: ExecOptions): Promise<string> {
@@ -175,6 +176,11 @@ export class Cluster {
   async #list<T>(...args: string[]): Promise<T[]> {
     return JSON.parse(await this.kubectl(['get', ...args, '--output=json', '--request-timeout=30s'])).items
   }
+}
+
+function rethrowExplained(error: Error): never {
+  const message = explainForbidden(error.message)
+  throw message === error.message ? error : new Error(message)
 }
 
 /** What the import and the rollout need of a cluster. */
