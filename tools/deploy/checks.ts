@@ -1,6 +1,7 @@
 /** What would keep MetalLB from serving in this cluster. These checks run before the build. */
 import { PROBE_SOURCES } from '../../src/adapters/linux/keep-connections/ruleset.ts'
 import { parseNode } from '../../src/api/index.ts'
+import { isFromValues } from '../../src/control/configure/index.ts'
 import { formatWithHint } from '../../src/core/config/index.ts'
 import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains } from '../../src/core/ip/index.ts'
 import type { DataPlane } from '../../src/core/kubernetes/data-plane.ts'
@@ -27,6 +28,8 @@ export interface Facts extends ClusterState {
   readonly values: Values
   /** The pools, advertisements and peers that the chart makes of them. */
   readonly configuration: readonly KubeObject[]
+  /** Those that the cluster has now, whoever made them. */
+  readonly stored: readonly KubeObject[]
   readonly dataPlane?: DataPlane
 }
 
@@ -142,18 +145,23 @@ function* checkKubeProxy({ kubeProxy, configuration, dataPlane }: Facts): Iterab
     )
 }
 
-/** The checks of `metallbctl validate`. */
-function* checkConfiguration({ configuration, nodes, pools }: Facts): Iterable<Finding> {
+/** The checks of `metallbctl validate`, for the entries of the values among the objects that were made by hand. */
+function* checkConfiguration({ configuration, stored, nodes, pools }: Facts): Iterable<Finding> {
   if (pools.length === 0 && !configuration.some(({ kind }) => kind === 'IPAddressPool'))
     yield warning('there is no pool: add --addresses, unless you create pools yourself')
-  const objects = [...configuration, ...nodes].map(object => ({ object }))
+  const byHand = stored.filter(object => !isFromValues(object))
+  const objects = [...configuration, ...byHand, ...nodes].map(object => ({ object }))
   const namespace = configuration[0]?.metadata.namespace ?? NAMESPACE
-  // These are only warnings: the values may refer to other objects in the cluster, and the chart checks with those.
+  // These are only warnings, because the preview of the chart's Job has refused what cannot be applied.
   for (const problem of check(objects, { namespace, unread: ['Secret'] }).problems)
-    yield warning(formatWithHint(problem))
+    if (configuration.some(({ kind, metadata }) => kind === problem.kind && metadata.name === problem.name))
+      yield warning(formatWithHint(problem))
 }
 
-function* checkNetwork({ nodes, values }: Facts): Iterable<Finding> {
+function* checkNetwork({ nodes, values, configuration }: Facts): Iterable<Finding> {
+  const usesLayer2 = configuration.some(
+    ({ kind, metadata }) => kind === 'L2Advertisement' && metadata.name === 'default',
+  )
   const prefixes = nodes
     .flatMap(node => parseNode(node).addresses)
     .map(address => prefixOf(address, USUAL_PREFIX_LENGTH[address.family]))
@@ -167,7 +175,7 @@ function* checkNetwork({ nodes, values }: Facts): Iterable<Finding> {
     }
     const { family, first, last } = parsed.range
     const outside = [first, last].filter(value => !networks.some(network => rangeContains(network, { family, value })))
-    if (outside.length > 0)
+    if (usesLayer2 && outside.length > 0)
       yield warning(
         `${entry} seems to ${outside.length === 1 ? 'reach' : 'be'} outside the nodes' network (${names}). ` +
           'Layer 2 works only within that network.',

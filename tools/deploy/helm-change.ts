@@ -3,9 +3,9 @@ import { formatEdit, warningsOf } from '../../src/control/configure/index.ts'
 import type { Change, Situation } from './change.ts'
 import { checkCluster, type Finding, warning } from './checks.ts'
 import type { Cluster } from './cluster.ts'
-import { entriesOf, previewConfiguration } from './configuration.ts'
+import { entriesOf, previewConfiguration, requireAddresses } from './configuration.ts'
 import { fitToDataPlane } from './data-plane.ts'
-import { defaultArgs, mergeValues, renderChart, upgradeArgs } from './helm.ts'
+import { defaultArgs, mergeValues, noLayer2Args, renderChart, upgradeArgs } from './helm.ts'
 import { type DeployedImages, imageArgs } from './images.ts'
 import { type Installed, installedRelease, isSubchart } from './installed.ts'
 import { leftAlone } from './left-alone.ts'
@@ -38,12 +38,14 @@ export async function helmChange(situation: Situation): Promise<Change> {
     ...defaultArgs(given, defaults, state.nodes.length),
     ...(availability.detection ? detectionArgs(availability.detection) : []),
     ...options.valueArgs,
+    ...noLayer2Args(values),
     ...fit.args,
     ...(options.wantsPullSecret ? pullSecretArgs(values) : []),
   ]
   const argsWith = (images: DeployedImages) => [...valueArgs, ...imageArgs(images)]
   const objects = await renderChart(cluster, installed?.values, argsWith({ registry, tag: 'TAG' }))
-  const decision = await previewConfiguration(cluster, state, objects, values.acceptLoss)
+  const { hasAddresses } = options
+  const decision = await previewConfiguration(cluster, state, objects, { consent: values.acceptLoss, hasAddresses })
   const configuration = entriesOf(objects).wanted
   const verb = installed ? 'upgrade' : 'install'
   return {
@@ -54,7 +56,7 @@ export async function helmChange(situation: Situation): Promise<Change> {
     edits: decision.edits.map(formatEdit),
     acceptedLosses: decision.accepted,
     findings: [
-      ...checkCluster({ ...state, values, configuration, dataPlane: fit.dataPlane }),
+      ...checkCluster({ ...state, values, configuration, stored: decision.stored, dataPlane: fit.dataPlane }),
       ...fit.findings,
       ...checkRelease(cluster, installed),
       ...warningsOf(decision).map(warning),
@@ -63,7 +65,11 @@ export async function helmChange(situation: Situation): Promise<Change> {
     undo: isSwitch ? [await rollbackLine(cluster, installed)] : [],
     highAvailabilityArgs: availability.laterArgs,
     commandLine: images => cluster.lineOf('helm', upgradeArgs(cluster, argsWith(images))),
-    apply: async images => notesIn(await cluster.helm(upgradeArgs(cluster, argsWith(images)))),
+    async apply(images) {
+      const output = await cluster.helm(upgradeArgs(cluster, argsWith(images)))
+      if (hasAddresses && values.addresses?.length) await requireAddresses(cluster, values.addresses)
+      return notesIn(output)
+    },
   }
 }
 
@@ -89,5 +95,5 @@ function* checkRelease(cluster: Cluster, installed: Installed | undefined): Iter
 
 /** They warn of misspelt values. Their first advice is left out, because this command waits and checks by itself. */
 function notesIn(output: string): string {
-  return (output.split('NOTES:')[1] ?? '').replace(/^MetalLB is installed.*\n\n.*/m, '').trim()
+  return (output.split('NOTES:')[1] ?? '').replace(/^MetalLB is installed.*\n(\n {2}.*)+/m, '').trim()
 }

@@ -10,6 +10,7 @@ const CHART = 'deploy/helm/metallb'
 export interface Values {
   readonly acceptLoss?: string
   readonly addresses?: readonly string[]
+  readonly configuration?: { l2Advertisements?: { default?: object | false | null } }
   readonly highAvailability?: boolean
   readonly keepConnections?: { enabled?: boolean | null }
   readonly avoidDeadNodes?: { enabled?: boolean | null }
@@ -58,6 +59,12 @@ export function defaultArgs(values: Values, { highAvailability, bgpMode }: Defau
   // The disruption budget of two replicas would block a drain of the only node.
   if (values.controller?.replicas === undefined && nodeCount === 1) args.push('--set', 'controller.replicas=1')
   return args
+}
+
+/** Helm 3 would forget the null in a second run with the same arguments, and the advertisement would come back. */
+export function noLayer2Args({ addresses, configuration }: Values): string[] {
+  const isDropped = addresses?.length && configuration?.l2Advertisements?.default === null
+  return isDropped ? ['--set', 'configuration.l2Advertisements.default=false'] : []
 }
 
 export function upgradeArgs({ release }: Cluster, args: readonly string[]): string[] {

@@ -51,7 +51,7 @@ export async function manifestChange(situation: Situation, running: Running): Pr
   const objectsWith = (images: DeployedImages) => manifestsFor(running, { ...additions, images })
   const objects = objectsWith({ registry: options.registry ?? running.images?.registry, tag: 'TAG' })
   const outdated = outdatedObjects(running, additions.values)
-  const decision = await previewConfiguration(cluster, state, objects, given.acceptLoss)
+  const decision = await previewConfiguration(cluster, state, objects, { consent: given.acceptLoss })
   await apply(cluster, objects, '--dry-run=server')
   return {
     verb: isSwitch ? 'take over' : 'upgrade',
@@ -61,7 +61,13 @@ export async function manifestChange(situation: Situation, running: Running): Pr
     edits: outdated.map(({ kind, metadata }) => `delete ${kind} ${metadata.name}`),
     acceptedLosses: decision.accepted,
     findings: [
-      ...checkCluster({ ...state, values: effective, configuration: [], dataPlane: fit.dataPlane }),
+      ...checkCluster({
+        ...state,
+        values: effective,
+        configuration: [],
+        stored: decision.stored,
+        dataPlane: fit.dataPlane,
+      }),
       ...fit.findings,
       ...warningsOf(decision).map(warning),
       ...availability.findings,

@@ -28,6 +28,8 @@ Installs MetalLB with high availability, or upgrades what it has installed or ta
 export interface Options {
   /** The user's values, as arguments for Helm. */
   readonly valueArgs: readonly string[]
+  /** Whether this command line has the addresses, and not only a file or the installed values. */
+  readonly hasAddresses: boolean
   readonly wantsSwitch: boolean
   readonly isImagesOnly: boolean
   readonly kubeconfig: string | undefined
@@ -70,6 +72,7 @@ export function parseOptions(args: string[], folder: string): Options {
     throw new Error('--images-only installs nothing, so it takes no --switch, --addresses, --set or --values')
   return {
     valueArgs,
+    hasAddresses: valueArgs.some(arg => /(^|,)addresses[=[]/.test(arg)),
     wantsSwitch: values.switch,
     isImagesOnly: values['images-only'],
     kubeconfig: values.kubeconfig === undefined ? undefined : resolve(folder, values.kubeconfig),

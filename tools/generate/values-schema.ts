@@ -157,18 +157,15 @@ const frrK8s = record({
   }),
 })
 
+const entry = orNone(record({ labels: texts, annotations: texts, spec: any }, { additionalProperties: false }))
 /** Objects by name. The chart's Job checks `spec`, and puts the name into a label. */
-const entries = orNone({
-  type: 'object',
-  propertyNames: { maxLength: 63 },
-  additionalProperties: orNone(
-    record({ labels: texts, annotations: texts, spec: any }, { additionalProperties: false }),
-  ),
-})
+const entries = orNone({ type: 'object', propertyNames: { maxLength: 63 }, additionalProperties: entry })
+/** False removes the advertisement that `addresses` makes. */
+const defaultAdvertisement = { ...entry, type: [...entry.type, 'boolean'], not: { const: true } }
 const configuration = record(
   {
     ipAddressPools: entries,
-    l2Advertisements: entries,
+    l2Advertisements: { ...entries, patternProperties: { '^default$': defaultAdvertisement } },
     bgpAdvertisements: entries,
     bgpPeers: entries,
     bfdProfiles: entries,

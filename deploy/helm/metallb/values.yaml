@@ -15,7 +15,8 @@ fullnameOverride: ''
 # Their own values override it. See docs/guide/high-availability.md. Not in upstream's chart.
 highAvailability: false
 
-# Ranges such as 192.168.1.240-192.168.1.250, for an IPAddressPool and an L2Advertisement with the name default. Not in upstream's chart.
+# Ranges such as 192.168.1.240-192.168.1.250, for an IPAddressPool and an L2Advertisement with the name default. Set
+# configuration.l2Advertisements.default to false for the pool alone. Not in upstream's chart.
 addresses: []
 
 # Pools, advertisements and peers by their names, each with spec, and optionally labels and annotations. See

@@ -154,7 +154,7 @@ test('a pool that was widened by hand is left, while another entry is applied', 
     decision.steps.map(({ object }) => object.kind),
     ['L2Advertisement'],
   )
-  assert.match(warningsOf(decision).join(), /^IPAddressPool lan is left as it is.*default\/web/)
+  assert.match(warningsOf(decision).join(), /^IPAddressPool lan is left as it is.*default\/web/s)
 })
 
 test('with unchanged entries, only the objects that a Service needs are left', async () => {

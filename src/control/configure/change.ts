@@ -47,7 +47,12 @@ export function nameOf({ kind, metadata }: KubeObject): string {
   return `${kind} ${metadata.name}`
 }
 
-export function withEntryLabel(object: KubeObject, value: string): KubeObject {
-  const labels = { ...object.metadata.labels, [ENTRY_LABEL]: value }
+export function withEntryLabel(object: KubeObject): KubeObject {
+  const labels = { ...object.metadata.labels, [ENTRY_LABEL]: object.metadata.name }
+  return { ...object, metadata: { ...object.metadata, labels } }
+}
+
+export function withoutEntryLabel(object: KubeObject): KubeObject {
+  const { [ENTRY_LABEL]: _, ...labels } = object.metadata.labels ?? {}
   return { ...object, metadata: { ...object.metadata, labels } }
 }

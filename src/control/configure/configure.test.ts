@@ -5,10 +5,12 @@ import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type Clock, KubeError } from '../../ports/index.ts'
 import { pool, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
-import { ENTRY_LABEL, SECRET } from './change.ts'
+import { ENTRY_LABEL } from './change.ts'
 import { type ConfigureOptions, configure } from './configure.ts'
 
 const namespace = 'metallb-system'
+/** The charts of all releases use this name. */
+const SECRET = 'metallb-helm-configuration'
 const poolNamed = (name: string) =>
   withMetadata(pool(name, ['192.0.2.0/24']), { namespace, labels: { [ENTRY_LABEL]: name } })
 const NO_WEBHOOK = new KubeError('SERVER', 'failed calling webhook')
@@ -30,8 +32,9 @@ function setUp(name: string, errorOfDryRun: (nowMs: number) => KubeError) {
   kube.put<KubeObject>(ipAddressPools, poolNamed('old'))
   const merge = kube.patch.bind(kube)
   kube.patch = async (type, ref, patch) => {
-    if (patch.type !== 'apply') return merge(type, ref, patch)
-    if (patch.dryRun) throw errorOfDryRun(nowMs)
+    if (patch.type === 'merge') return merge(type, ref, patch)
+    assert.partialDeepStrictEqual(patch, { type: 'apply', force: true })
+    if (patch.type === 'apply' && patch.dryRun) throw errorOfDryRun(nowMs)
     return kube.put(type, patch.body as never)
   }
   const lines: string[] = []
@@ -49,7 +52,7 @@ function setUp(name: string, errorOfDryRun: (nowMs: number) => KubeError) {
       print: line => lines.push(line),
       ...options,
     })
-  return { kube, lines, run }
+  return { kube, clock, lines, run }
 }
 
 test('a renamed pool is deleted only when the webhook answers', async () => {
@@ -71,6 +74,30 @@ for (const [what, name, error, printed] of [
     assert.deepEqual(await kube.list(ipAddressPools), before)
   })
 
+test('the Job gives up before the five minutes of Helm are over', async () => {
+  const { clock, run } = setUp('new', () => NO_WEBHOOK)
+  await assert.rejects(run(), NO_WEBHOOK)
+  assert.equal(clock.monotonic(), 270_000)
+})
+
+test('the objects of another namespace stay', async () => {
+  const { kube, run } = setUp('new', () => DENIED)
+  const elsewhere = { namespace: 'other', name: 'far' }
+  kube.put<KubeObject>(ipAddressPools, withMetadata(poolNamed('far'), elsewhere))
+  await run()
+  assert.ok(kube.peek(ipAddressPools, elsewhere))
+})
+
+test('an object that somebody has replaced during the run is not deleted', async () => {
+  const { kube, run } = setUp('new', () => DENIED)
+  kube.fail = verb => {
+    if (verb === 'delete')
+      kube.put<KubeObject>(ipAddressPools, withMetadata(pool('old', ['192.0.2.0/24']), { namespace, uid: 'theirs' }))
+  }
+  await assert.rejects(run(), /overlaps/)
+  assert.equal(kube.peek(ipAddressPools, { namespace, name: 'old' })?.metadata.uid, 'theirs')
+})
+
 test("only the chart's finished Jobs expire", async () => {
   const { kube, run } = setUp('new', () => DENIED)
   const labels = { 'metallb.io/job': 'configure' }
@@ -90,20 +117,39 @@ const HARMFUL: Partial<ConfigureOptions> = {
 }
 const appliedIn = async (kube: FakeKube) => (await kube.get(secrets, { namespace, name: SECRET })).data?.applied
 
+const OWNER = { apiVersion: 'v1', kind: 'Secret', name: SECRET, uid: '1' }
+
+test('an owner that the webhook does not let go is a warning, but any other error is not', async () => {
+  const { kube, lines, run } = setUp('new', () => DENIED)
+  kube.put<KubeObject>(ipAddressPools, withMetadata(poolNamed('old'), { ownerReferences: [OWNER] }))
+  const errors = [NO_WEBHOOK, DENIED]
+  kube.fail = (verb, type) => {
+    if (verb === 'patch' && type === ipAddressPools) throw errors.shift()
+  }
+  await run()
+  assert.deepEqual(lines.slice(0, 3), [
+    'Waiting: failed calling webhook',
+    `Warning: the Secret ${SECRET} still owns IPAddressPool old: ${DENIED.message}`,
+    'IPAddressPool old deleted',
+  ])
+})
+
 test('a refused run still frees the objects from their owner, and its entries do not count as applied', async () => {
   const { kube, run } = setUp('new', () => DENIED)
-  const secret = { apiVersion: 'v1', kind: 'Secret', name: SECRET, uid: '1' }
-  const other = { ...secret, name: 'other' }
-  kube.put<KubeObject>(ipAddressPools, withMetadata(poolNamed('old'), { ownerReferences: [secret, other] }))
+  const others = [
+    { ...OWNER, name: 'other' },
+    { ...OWNER, kind: 'ConfigMap' },
+  ]
+  kube.put<KubeObject>(ipAddressPools, withMetadata(poolNamed('old'), { ownerReferences: [OWNER, ...others] }))
   await assert.rejects(run(HARMFUL), /acceptLoss/)
-  assert.deepEqual((await kube.get(ipAddressPools, { namespace, name: 'old' })).metadata.ownerReferences, [other])
+  assert.deepEqual((await kube.get(ipAddressPools, { namespace, name: 'old' })).metadata.ownerReferences, others)
   assert.equal(await appliedIn(kube), undefined)
 })
 
 test('a rollback succeeds, and says what it has left', async () => {
   const { kube, lines, run } = setUp('new', () => DENIED)
   await run({ ...HARMFUL, isRollback: true })
-  assert.match(lines.at(-1)!, /^Warning: IPAddressPool old is left as it is.*default\/web/)
+  assert.match(lines.at(-1)!, /^Warning: .*IPAddressPool old is left as it is.*default\/web.*acceptLoss=/s)
   assert.equal(await appliedIn(kube), 'entries')
 })
 

@@ -24,7 +24,7 @@ const JOB_LABEL = 'metallb.io/job'
 
 /** What one attempt passes on to the next. */
 interface Progress {
-  accepted: readonly Loss[]
+  accepted?: readonly Loss[]
 }
 
 /**
@@ -34,8 +34,8 @@ interface Progress {
 export async function configure(options: ConfigureOptions): Promise<void> {
   const { clock, print } = options
   const deadline = clock.monotonic() + MAX_WAIT_MS
-  const progress: Progress = { accepted: [] }
-  let lastReason = ''
+  const progress: Progress = {}
+  let lastReason: string | undefined
   for (;;) {
     try {
       return await attempt(options, progress)
@@ -60,7 +60,7 @@ async function attempt(options: ConfigureOptions, progress: Progress): Promise<v
   const decision = decide({ ...request, accepted: progress.accepted })
   progress.accepted = decision.accepted
   await carryOut(options, decision.steps)
-  await kube.patch(secrets, secret.metadata, { type: 'merge', body: { data: { applied: secret.data?.objects } } })
+  await kube.patch(secrets, secret.metadata, { type: 'merge', body: { data: { applied: secret.data!.objects } } })
   for (const warning of warningsOf(decision)) print(`Warning: ${warning}`)
 }
 
@@ -82,9 +82,9 @@ async function expireEarlierJobs({ kube, namespace }: ConfigureOptions): Promise
 
 /** Release 0.4.0 made the Secret the owner of its objects, so Kubernetes would delete them with it. */
 async function removeOwner({ kube, print }: ConfigureOptions, object: KubeObject): Promise<void> {
-  const { ownerReferences: owners = [], resourceVersion } = object.metadata
-  const ownerReferences = owners.filter(({ kind, name }) => kind !== 'Secret' || name !== SECRET)
-  if (ownerReferences.length === owners.length) return
+  const { ownerReferences: owners, resourceVersion } = object.metadata
+  const ownerReferences = owners?.filter(({ kind, name }) => kind !== 'Secret' || name !== SECRET)
+  if (ownerReferences?.length === owners?.length) return
   const body = { metadata: { resourceVersion, ownerReferences } }
   try {
     await kube.patch(typeOf(object), object.metadata, { type: 'merge', body })

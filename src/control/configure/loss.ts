@@ -14,6 +14,12 @@ export interface Loss {
   readonly cause?: string
 }
 
+/** Edits and their losses. A consent is given to both. */
+export interface Harm {
+  readonly edits: readonly Edit[]
+  readonly losses: readonly Loss[]
+}
+
 /** What Services would lose if this became the whole configuration. */
 export type FindLosses = (configuration: readonly KubeObject[]) => Loss[]
 
@@ -22,7 +28,7 @@ export function formatLoss({ service, address, what }: Loss): string {
 }
 
 /** It depends on the versions of the objects, so a code that stays in reused values never matches again. */
-function consentCode(edits: readonly Edit[], losses: readonly Loss[]): string {
+function consentCode({ edits, losses }: Harm): string {
   const versions = edits.map(({ before }) => before && versionOf(before))
   const text = JSON.stringify([versions, edits.map(formatEdit), losses.map(formatLoss)])
   // The word keeps YAML from reading a number.
@@ -35,9 +41,14 @@ function versionOf(object: KubeObject): string {
   return [object.metadata.uid, object.metadata.generation, appliedAt].join()
 }
 
-/** `consent` is the value `acceptLoss`. @throws LossRefused */
-export function requireConsent(consent: string, edits: readonly Edit[], losses: readonly Loss[]): void {
-  if (consent !== consentCode(edits, losses)) throw new LossRefused(edits, losses)
+/** `consent` is the value `acceptLoss`. */
+export function permits(consent: string, harm: Harm): boolean {
+  return consent === consentCode(harm)
+}
+
+/** @throws LossRefused */
+export function requireConsent(consent: string, harm: Harm): void {
+  if (!permits(consent, harm)) throw new LossRefused(harm)
 }
 
 export function explainLoss(loss: Loss): string {
@@ -45,17 +56,39 @@ export function explainLoss(loss: Loss): string {
 }
 
 export class LossRefused extends Error {
-  constructor(edits: readonly Edit[], losses: readonly Loss[]) {
-    const lines = losses.map(loss => `${explainLoss(loss)}.`)
-    if (edits.length > 0) lines.push('That is because the values would:', ...edits.map(edit => `- ${formatEdit(edit)}`))
-    lines.push(`If you do not want that, ${remedyFor(edits)}.`)
-    lines.push(`If you do, repeat the command with --set acceptLoss=${consentCode(edits, losses)}`)
-    super(lines.join('\n'))
+  constructor(harm: Harm) {
+    super(formatChoice(harm, remedyFor(harm), 'repeat the command with'))
   }
 }
 
-function remedyFor(edits: readonly Edit[]): string {
+/** The first offer has all skipped edits. The text names the command, because a rollback takes no values. */
+export function formatOffers(offers: readonly Harm[]): string {
+  const all = offers[0]!
+  const command = 'run npm run deploy, or helm upgrade --reset-then-reuse-values, with'
+  return [
+    ...all.edits.map(({ name }) => `${name} is left as it is, and differs from the values.`),
+    formatChoice(all, 'make the values match the cluster', command),
+    ...offers.slice(1).map(part => `To only ${part.edits.map(formatEdit)}, use ${consentFlag(part)}`),
+  ].join('\n')
+}
+
+function consentFlag(harm: Harm): string {
+  return `--set acceptLoss=${consentCode(harm)}`
+}
+
+function formatChoice(harm: Harm, remedy: string, command: string): string {
+  const { edits, losses } = harm
+  const lines = losses.map(loss => `${explainLoss(loss)}.`)
+  if (edits.length > 0) lines.push('That is because the values would:', ...edits.map(edit => `- ${formatEdit(edit)}`))
+  lines.push(`If you do not want that, ${remedy}.`)
+  lines.push(`If you do, ${command} ${consentFlag(harm)}`)
+  return lines.join('\n')
+}
+
+function remedyFor({ edits, losses }: Harm): string {
   if (edits.length === 0) return 'correct the pools first'
+  if (losses.every(({ what }) => what === 'announcement'))
+    return 'keep the old advertisement and peers, or add others: BGP needs a BGPAdvertisement and a BGPPeer'
   const onlyCreates = edits.every(({ before }) => before === undefined)
   if (onlyCreates) return 'add a range that contains the addresses which the Services have now'
   return (

@@ -20,17 +20,13 @@ export function checkValues(change: Change): void {
   }
 }
 
-function errorIn({ kind = '', metadata: { namespace, name } }: KubeObject) {
-  return { kind, namespace, name, severity: 'error' as const }
+function errorIn({ kind, metadata: { namespace, name } }: KubeObject) {
+  return { kind: kind!, namespace, name, severity: 'error' as const }
 }
 
 /** An unknown field is an error too, as it is for kubectl. */
 function schemaProblems({ wanted }: Change): Problem[] {
-  return wanted.flatMap(object =>
-    checkSchema(object)
-      .filter(({ severity, unknown }) => severity === 'error' || unknown)
-      .map(finding => ({ ...finding, ...errorIn(object) })),
-  )
+  return wanted.flatMap(object => checkSchema(object).map(finding => ({ ...finding, ...errorIn(object) })))
 }
 
 function takenNames({ wanted, stored }: Change): Problem[] {
@@ -65,7 +61,8 @@ function movedAddresses({ wanted, stored, services }: Change): Problem[] {
   const after = poolsIn(wanted)
   const staying = poolsIn(stored).filter(({ name }) => after.some(pool => pool.name === name))
   return services
-    .flatMap(({ ingress }) => ingress.flatMap(({ address }) => address ?? []))
+    .flatMap(({ ingress }) => ingress.map(({ address }) => address))
+    .filter(address => address !== undefined)
     .flatMap((address): Problem[] => {
       const from = poolWith(address, staying)
       const to = poolWith(address, after)

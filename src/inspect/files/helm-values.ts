@@ -102,11 +102,17 @@ function defaultEntries({ value, place }: Placed, { misread }: Findings): Placed
   const specs = { ipAddressPools: { addresses }, l2Advertisements: { ipAddressPools: ['default'] } }
   return Object.entries(specs).flatMap(([section, spec]) => {
     const named = fieldsOf(fieldsOf(configuration)[section])
+    if (dropsDefaultAdvertisement(section, 'default', named.default)) return []
     if (!isFields(named.default)) return { value: objectOf(SECTIONS[section]!, 'default', { spec }), place: placeOf }
     const path = `configuration.${section}[default]`
     misread.push({ path, message: 'addresses defines this object too', hint: 'choose another name' })
     return []
   })
+}
+
+/** Whether the entry removes the layer 2 advertisement that `addresses` makes. */
+function dropsDefaultAdvertisement(section: string, name: string, entry: unknown): boolean {
+  return section === 'l2Advertisements' && name === 'default' && (entry === null || entry === false)
 }
 
 function namedEntries({ value, place }: Placed, findings: Findings): Placed[] {
@@ -115,6 +121,7 @@ function namedEntries({ value, place }: Placed, findings: Findings): Placed[] {
   return Object.entries(SECTIONS).flatMap(([section, type]) =>
     Object.entries(fieldsOf(sections[section])).flatMap(([name, entry]): Placed[] => {
       const path = `configuration.${section}[${name}]`
+      if (entry === false && dropsDefaultAdvertisement(section, name, entry)) return []
       checkEntry(entry, name, path, findings)
       if (!isFields(entry)) return []
       const placeOf: Placed['place'] = (field, part) => place(`${path}.${field.replace(/^metadata\./, '')}`, part)

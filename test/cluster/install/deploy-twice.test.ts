@@ -17,7 +17,7 @@ test('the second run leaves a pool that kubectl edit has widened, and both Servi
   await apply(serviceYaml('second', 'web'))
   await addressesOf('second')
 
-  assert.match(await mustDeploy(t), /IPAddressPool default is left as it is.*default\/second/)
+  assert.match(await mustDeploy(t), /IPAddressPool default is left as it is.*default\/second.*acceptLoss=/s)
   assert.match(await kubectl('get', 'ipaddresspool/default'), /192.168.10.200\/31/)
   for (const [name, address] of Object.entries(ADDRESSES)) {
     assert.deepEqual(await addressesOf(name), [address])

@@ -4,15 +4,19 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
+import { object, peer, pool, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
 import { readAllInOne } from '../../../tools/deploy/all-in-one.ts'
 import { checkCluster, checkCpuLimits, checkNodes, checkProbes, type Facts } from '../../../tools/deploy/checks.ts'
 import type { Node } from '../../../tools/deploy/cluster.ts'
-import { defaultArgs, type Values } from '../../../tools/deploy/helm.ts'
+import { requireAddresses } from '../../../tools/deploy/configuration.ts'
+import { defaultArgs, noLayer2Args, type Values } from '../../../tools/deploy/helm.ts'
 import { IMAGES } from '../../../tools/deploy/images.ts'
 import { importImages } from '../../../tools/deploy/import.ts'
 import { releaseAt } from '../../../tools/deploy/installed.ts'
 import { parseOptions } from '../../../tools/deploy/options.ts'
+import { explainForbidden } from '../../../tools/deploy/permissions.ts'
 import { type ExecOptions, exec, shellLine } from '../../../tools/deploy/programs.ts'
 import { pullSecretArgs, pullSecretFor } from '../../../tools/deploy/pull-secret.ts'
 import { checkRollout, waitForRollout } from '../../../tools/deploy/rollout.ts'
@@ -43,6 +47,7 @@ function withRange(range: string) {
 const HEALTHY: Facts = {
   ...withRange('192.168.1.240-192.168.1.250'),
   nodes: nodesWith({}),
+  stored: [],
   pods: [],
   services: [],
   kubeProxy: { mode: '' },
@@ -60,6 +65,14 @@ const TALOS = nodesWith({ info: { osImage: 'Talos (v1.11.0)' } })
 const k3s = (args: string) => nodesWith({ annotations: { 'k3s.io/node-args': JSON.stringify(args.split(' ')) } })
 const ONE_DEAD = nodesWith({}).with(0, nodesWith({ ready: 'Unknown' })[0]!)
 const NOTHING = /^$/
+
+/** A pool outside the nodes' network, which only BGP announces. */
+function withBgp(stored: KubeObject[]): Partial<Facts> {
+  const { values, configuration } = withRange('203.0.113.1-203.0.113.9')
+  const advertisement = object('metallb.io/v1beta1', 'BGPAdvertisement', { name: 'default' })
+  return { values, configuration: [configuration[0]!, advertisement], stored }
+}
+const ROUTER = peer('router', { myASN: 64512, peerASN: 64513, peerAddress: '192.168.1.254' })
 
 const CASES: Record<string, [Partial<Facts> & { registry?: string }, RegExp]> = {
   'a healthy cluster': [{}, NOTHING],
@@ -93,6 +106,13 @@ const CASES: Record<string, [Partial<Facts> & { registry?: string }, RegExp]> = 
   "a node's address": [withRange('192.168.1.3-192.168.1.9'), /^warning: .*192.168.1.3 \(node node3\)/],
   'another network': [withRange('192.168.2.1-192.168.2.9'), /^warning: .* network \(192.168.1.0\/24\)/],
   'an end in another network': [withRange('192.168.1.240-192.168.10.250'), /^warning: .* seems to reach outside/m],
+  'BGP with a peer that was made by hand': [withBgp([ROUTER]), NOTHING],
+  'BGP without a peer': [withBgp([]), /^warning: .*no BGPPeer/],
+  'BGP with a peer whose entry is gone': [
+    withBgp([withMetadata(ROUTER, { labels: { 'metallb.io/helm-entry': 'router' } })]),
+    /^warning: .*no BGPPeer/,
+  ],
+  'a mistake in an object that was made by hand': [{ stored: [pool('other', ['192.168.1.3/32'])] }, NOTHING],
   'a pool of the user': [{ values: {}, configuration: [], pools: [{ metadata: { name: 'lan' } }] }, NOTHING],
   'no pool': [{ values: {}, configuration: [] }, /^warning: .*add --addresses/],
 }
@@ -179,6 +199,50 @@ test('each node gets the images of its architecture, through the named busybox a
 test('short forms of addresses are written out', () => {
   const { valueArgs } = parseOptions(['--addresses', '192.0.2.240-250, 192.0.2.7 ,2001:db8::1'], '/')
   assert.equal(valueArgs[1], 'addresses={192.0.2.240-192.0.2.250,192.0.2.7/32,2001:db8::1/128}')
+})
+
+test('addresses count as typed only on the command line', () => {
+  const commands = ['--addresses 192.0.2.7', '--set a=1,addresses[0]=b', '-f addresses.yaml --set a.addresses={b}']
+  assert.deepEqual(
+    commands.map(line => parseOptions(line.split(' '), '/').hasAddresses),
+    [true, true, false],
+  )
+})
+
+test('a run fails if the Job has not applied the typed addresses', async () => {
+  const cluster = { namespace: 'metallb-system', list: async () => [pool('default', ['192.0.2.0/25'])] as never[] }
+  await requireAddresses(cluster, ['192.0.2.0/25'])
+  await assert.rejects(requireAddresses(cluster, ['192.0.2.0/24']), /not applied.*default has 192.0.2.0\/25/)
+})
+
+test('a null that removes the default advertisement is stored as false', () => {
+  const configuration = { l2Advertisements: { default: null } }
+  const addresses = ['192.0.2.0/24']
+  assert.deepEqual(noLayer2Args({ addresses, configuration }), [
+    '--set',
+    'configuration.l2Advertisements.default=false',
+  ])
+  assert.deepEqual([...noLayer2Args({ addresses }), ...noLayer2Args({ configuration })], [])
+})
+
+test('a missing permission is named in one sentence', () => {
+  const ofKubectl =
+    '{ "items": [] }\nError from server (Forbidden): deployments.apps is forbidden: ' +
+    'User "ann" cannot list resource "deployments" in API group "apps" at the cluster scope'
+  assert.equal(
+    explainForbidden(ofKubectl),
+    'the user ann lacks the permission to list deployments.apps in the whole cluster',
+  )
+  const ofHelm =
+    'error calling lookup: resourcequotas is forbidden: ' +
+    'User "ann" cannot list resource "resourcequotas" in API group "" in the namespace "lb"'
+  for (const output of [ofHelm, `level=WARN error=${JSON.stringify(ofHelm)}`])
+    assert.equal(
+      explainForbidden(output),
+      'the user ann lacks the permission to list resourcequotas in the namespace lb',
+    )
+  for (const output of ['timed out', `Waiting: ${ofHelm}\nService default/web would lose its address`])
+    assert.equal(explainForbidden(output), output)
 })
 
 test('a release stays its own without its values, but not with other images or another chart', async () => {

@@ -34,6 +34,18 @@ describe('values and the rendered chart', { skip: helmMissing(), concurrency: 2 
     assert.equal(verdictText(verdictOn(stdout)), verdictText(verdictOn(JSON.stringify(values))))
   })
 
+  for (const entry of [null, false])
+    test(`both drop the advertisement of addresses if its entry is ${entry}`, async () => {
+      const values = { addresses, configuration: { l2Advertisements: { default: entry } } }
+      const objects = objectsIn((await template(values)).stdout)
+      assert.deepEqual(
+        [...objects].map(({ kind }) => kind),
+        ['IPAddressPool'],
+      )
+      assert.deepEqual(objectsIn(JSON.stringify(values)), objects)
+      assert.equal(verdictOn(JSON.stringify(values)).valid, true)
+    })
+
   test('an error does not show the line of the Secret', async () => {
     const { stdout } = await template(valueAt('configuration.bgpPeers.a.spec.password', 'secret'))
     const lines = verdictOn(stdout).problems.map(({ place }) => place?.text)
@@ -43,6 +55,8 @@ describe('values and the rendered chart', { skip: helmMissing(), concurrency: 2 
   for (const values of [
     { addresses: addresses[0] },
     { addresses, configuration: { l2Advertisements: { default: {} } } },
+    { addresses, configuration: { l2Advertisements: { default: true } } },
+    { configuration: { l2Advertisements: { lan: false } } },
     { configuration: [] },
     { configuration: { pools: {} } },
     { configuration: { ipAddressPools: [{ name: 'lan' }] } },

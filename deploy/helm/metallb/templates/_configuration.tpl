@@ -13,7 +13,10 @@
 {{- if kindIs "map" $entries.default }}
 {{- fail (printf "addresses and configuration.%s.default both define the %s default: remove one of them, or choose another name" $key $kind) }}
 {{- end }}
+{{- /* Null removes the advertisement. So does false, because Helm 3 forgets a null if reused values repeat it. */}}
+{{- if not (and (eq $key "l2Advertisements") (hasKey $entries "default")) }}
 {{- $entries = set $entries "default" (dict "spec" .) }}
+{{- end }}
 {{- end }}
 {{- range $name, $entry := $entries }}
 {{- /* An entry that is null has been removed. */}}
@@ -62,7 +65,8 @@ metadata:
     metallb.io/job: configure
   annotations:
     helm.sh/hook: {{ last . | ternary "post-rollback" "post-install,post-upgrade" }}
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    # A Job that has succeeded stays too, because its log may have a warning with a code that Helm has not shown.
+    helm.sh/hook-delete-policy: before-hook-creation
     helm.sh/hook-output-log-policy: hook-failed,hook-succeeded
 spec:
   # The program itself repeats what may succeed later.

@@ -3,6 +3,9 @@
 {{- $labels := include "metallb.component.labels" $me }}
 {{- $objects := include "metallb.configuration" . }}
 {{- $former := include "metallb.configuration.former" . }}
+{{- /* An earlier Job may have left objects without entries, and has then printed the code that deletes them. */}}
+{{- $secret := lookup "v1" "Secret" .Release.Namespace "metallb-helm-configuration" }}
+{{- $mayDelete := and .Values.acceptLoss (dig "data" "applied" "" $secret) }}
 # Helm cannot create pools and peers itself before their CRDs and the webhook exist. The Job reads them here. Peers may have passwords.
 # It also exists without entries: it owns the objects that release 0.4.0 made, and Kubernetes would delete them with it.
 apiVersion: v1
@@ -13,7 +16,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 data:
   objects: {{ b64enc $objects }}
-{{- if or (ne $objects "[]") (ne ($former | default "[]") "[]") }}
+{{- if or (ne $objects "[]") (ne ($former | default "[]") "[]") $mayDelete }}
 {{- if $former }}
   former: {{ b64enc $former }}
 {{- /* The output of helm template lacks this Job for rollbacks, because kubectl apply would run it too. */}}
