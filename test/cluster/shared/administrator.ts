@@ -1,5 +1,6 @@
 /** An administrator's commands on a release. After each one, all Services must have their addresses and answer. */
 import assert from 'node:assert/strict'
+import { isDeepStrictEqual } from 'node:util'
 import { ipAddressPools, l2Advertisements } from '../../../src/api/index.ts'
 import { type Output, run } from '../../../src/lab/index.ts'
 import { contentTag, imageArgs } from '../../../tools/deploy/images.ts'
@@ -19,23 +20,30 @@ import {
 import { until } from '../../framework/until.ts'
 import { layer2Yaml, serviceYaml } from '../../framework/workloads/index.ts'
 import { pickerOf } from '../api-server/seeded-files.ts'
-import { deploy } from '../install/deploy-command.ts'
+import { deploy, releaseValues } from '../install/deploy-command.ts'
 
-const LOSS = /Service default\/web would lose its address.*acceptLoss=([\w-]+)/s
+const LOSS = /Service default\/web would lose its address.*acceptLoss=/s
+const CONSENT = /--set (acceptLoss=[\w-]+)/
 
-/** The images as `npm run deploy` names them, and Pods that are ready soon. */
-export function baseArgs(tag = contentTag()): string[] {
-  const probes = ['controller', 'speaker'].map(
+/** Few Pods, which are ready soon. */
+const SETTINGS = [
+  '--set=highAvailability=false,frrk8s.enabled=false,controller.replicas=1',
+  ...['controller', 'speaker'].map(
     name => `--set=${name}.readinessProbe.initialDelaySeconds=0,${name}.readinessProbe.periodSeconds=1`,
-  )
-  const small = '--set=highAvailability=false,frrk8s.enabled=false,controller.replicas=1'
-  return [small, ...probes, ...imageArgs({ registry: undefined, tag })]
+  ),
+]
+
+/** With the images as `npm run deploy` names them. */
+export function baseArgs(tag = contentTag()): string[] {
+  return [...SETTINGS, ...imageArgs({ registry: undefined, tag })]
 }
 
 export class Administrator {
   readonly pick: ReturnType<typeof pickerOf>
   /** The address of each Service. */
   readonly #expected = new Map<string, string>()
+  /** The ranges that the administrator last asked for in the pool `default`. */
+  #wish: readonly string[] = []
   #lastHost = 199
   /** Rollbacks leave out the revision of 0.4.0, whose Job does not know the rule. */
   #firstRevision = 1
@@ -47,14 +55,15 @@ export class Administrator {
 
   async install(chart: string, args: readonly string[]): Promise<void> {
     const address = this.#unusedAddress()
-    await this.#succeeds(this.#helm('install', chart, '--create-namespace', ...args, `--set=addresses={${address}/32}`))
+    await this.#succeeds(this.#helm('install', chart, '--create-namespace', ...args, this.#wishFor([`${address}/32`])))
     if (chart !== CHART) this.#firstRevision = 2
     await this.#addService('web', address)
   }
 
   async widenByHandAndRerun(): Promise<void> {
     const address = this.#unusedAddress()
-    const body = { spec: { addresses: [...(await defaultRanges()), `${address}/32`] } }
+    this.#wish = [...(await defaultRanges()), `${address}/32`]
+    const body = { spec: { addresses: this.#wish } }
     await whenWebhookAnswers(() => kube.patch(ipAddressPools, { namespace, name: 'default' }, { type: 'merge', body }))
     await this.#addService(`widened-${this.#lastHost}`, address)
     assert.match(await this.#succeeds(this.#upgrade()), /IPAddressPool default is left as it is/)
@@ -62,32 +71,55 @@ export class Administrator {
 
   /** The second try must not count as a run with unchanged entries. */
   async mistypeRangeTwice(): Promise<void> {
-    const typo = `--set=addresses={${this.#unusedAddress()}/32}`
+    const typo = this.#wishFor([`${this.#unusedAddress()}/32`])
     await this.#isRefused(this.#helmUpgrade(typo), LOSS)
     await this.#isRefused(this.#upgrade(typo), LOSS)
   }
 
   async addRange(): Promise<void> {
     const ranges = [...(await defaultRanges()), `${this.#unusedAddress()}/32`]
-    await this.#succeeds(this.#upgrade(`--set=addresses={${ranges}}`))
+    await this.#succeeds(this.#upgrade(this.#wishFor(ranges)))
     assert.deepEqual(await defaultRanges(), ranges)
   }
 
-  /** The pool's other Services request addresses that it will no longer have, so they are deleted first. */
   async renumberWithConsent(): Promise<void> {
-    for (const name of this.#expected.keys()) {
-      if (!name.startsWith('widened')) continue
-      await kubectl('delete', '--namespace=default', `service/${name}`)
-      this.#expected.delete(name)
-    }
-    const address = this.#unusedAddress()
-    const range = `--set=addresses={${address}/32}`
-    const [, code] = await this.#isRefused(this.#upgrade(range), LOSS)
-    const { code: exitCode, stderr } = await this.#upgrade(range, `--set=acceptLoss=${code}`)
-    assert.equal(exitCode, 0, stderr)
-    await until(async () => (await addressesOf('web'))[0] === address, 'the new address')
-    this.#expected.set('web', address)
+    const range = this.#wishFor([`${this.#unusedAddress()}/32`])
+    await this.#consentTo(await this.#isRefused(this.#upgrade(range), LOSS), range)
+  }
+
+  /** The way back starts with a rollback, and the administrator may miss its warning and type the old range again. */
+  async renumberAndRegret(): Promise<void> {
+    const revision = (await goodRevisions()).at(-1)!
+    await this.renumberWithConsent()
+    const warning = await this.#rollBackTo(revision)
+    assert.match(warning, LOSS)
+    if (this.pick(true, false)) await this.#consentTo(warning)
+    else await this.getLastWish()
+  }
+
+  /** The first try has a wrong range. With Helm it leaves a failed release, which the second try upgrades. */
+  async uninstallAndReinstall(): Promise<void> {
+    this.#conflictFlags = []
+    this.#firstRevision = 1
+    const { code, stderr } = await this.#helm('uninstall', '--wait')
+    assert.equal(code, 0, stderr)
+    const refusal = await this.#upgrade(...SETTINGS, this.#wishFor([`${this.#unusedAddress()}/32`]))
+    assert.notEqual(refusal.code, 0)
+    assert.match(refusal.stdout + refusal.stderr, LOSS)
+    const ranges = [...this.#expected.values()].map(address => `${address}/32`)
+    await this.#succeeds(this.#upgrade(...SETTINGS, this.#wishFor(ranges)))
+  }
+
+  /** If the last wish is not in effect, the administrator types it again, and does what the answer says. */
+  async getLastWish(): Promise<void> {
+    if (await this.#isWishInEffect()) return
+    const ranges = this.#wishFor(this.#wish)
+    const usesDeploy = this.#picksDeploy()
+    const { code, stdout, stderr } = await (usesDeploy ? deploy('--yes', ranges) : this.#helmUpgrade(ranges))
     await this.#check()
+    if (await this.#isWishInEffect()) return
+    if (usesDeploy) assert.notEqual(code, 0, stdout)
+    await this.#consentTo(stdout + stderr, ranges)
   }
 
   async forgetReuseFlag(): Promise<void> {
@@ -108,7 +140,7 @@ export class Administrator {
 
   async rollBack(): Promise<void> {
     const revisions = (await goodRevisions()).filter(revision => Number(revision) >= this.#firstRevision)
-    await this.#succeeds(this.#helm('rollback', this.pick(...revisions)))
+    await this.#rollBackTo(this.pick(...revisions))
   }
 
   async replaceSecret(): Promise<void> {
@@ -121,6 +153,40 @@ export class Administrator {
   async disableCrds(): Promise<void> {
     const values = `--set=crds.enabled=false,crds.keep=${this.pick(true, false)}`
     await this.#isRefused(this.#helmUpgrade(values), /These values remove CRDs/)
+  }
+
+  async #rollBackTo(revision: string): Promise<string> {
+    const output = await this.#succeeds(this.#helm('rollback', revision))
+    this.#wish = (await releaseValues()).addresses
+    if (!(await this.#isWishInEffect())) assert.match(output, CONSENT)
+    return output
+  }
+
+  /** Gives the consent that `answer` offers. Of the Services that it names, `web` moves and the others are deleted. */
+  async #consentTo(answer: string, ...values: string[]): Promise<void> {
+    const [, consent] = CONSENT.exec(answer) ?? assert.fail(answer)
+    const { code, stdout, stderr } = await this.#upgrade(...values, `--set=${consent}`)
+    assert.equal(code, 0, stdout + stderr)
+    assert.deepEqual(await defaultRanges(), this.#wish)
+    for (const [name, address] of this.#expected) {
+      if (!answer.includes(`Service default/${name} would lose`)) continue
+      if (name === 'web') this.#expected.set(name, await addressOtherThan(address))
+      else {
+        await kubectl('delete', '--namespace=default', `service/${name}`)
+        this.#expected.delete(name)
+      }
+    }
+    await this.#check()
+  }
+
+  /** Returns the argument that asks for these ranges. */
+  #wishFor(ranges: readonly string[]): string {
+    this.#wish = ranges
+    return `--set=addresses={${ranges}}`
+  }
+
+  async #isWishInEffect(): Promise<boolean> {
+    return isDeepStrictEqual(await defaultRanges(), this.#wish)
   }
 
   #unusedAddress(): string {
@@ -141,12 +207,15 @@ export class Administrator {
   }
 
   #helmUpgrade(...values: string[]): Promise<Output> {
-    return this.#helm('upgrade', CHART, '--reset-then-reuse-values', ...baseArgs(), ...values)
+    return this.#helm('upgrade', CHART, '--install', '--reset-then-reuse-values', ...baseArgs(), ...values)
   }
 
   #upgrade(...values: string[]): Promise<Output> {
-    const usesDeploy = this.pick(true, false) && this.#conflictFlags.length === 0
-    return usesDeploy ? deploy('--yes', ...values) : this.#helmUpgrade(...values)
+    return this.#picksDeploy() ? deploy('--yes', ...values) : this.#helmUpgrade(...values)
+  }
+
+  #picksDeploy(): boolean {
+    return this.pick(true, false) && this.#conflictFlags.length === 0
   }
 
   async #succeeds(command: Promise<Output>): Promise<string> {
@@ -156,11 +225,12 @@ export class Administrator {
     return stdout + stderr
   }
 
-  async #isRefused(command: Promise<Output>, message: RegExp): Promise<string[]> {
+  async #isRefused(command: Promise<Output>, message: RegExp): Promise<string> {
     const { code, stdout, stderr } = await command
     await this.#check()
     assert.notEqual(code, 0, stdout + stderr)
-    return message.exec(stdout + stderr) ?? assert.fail(stdout + stderr)
+    assert.match(stdout + stderr, message)
+    return stdout + stderr
   }
 
   /** It also reads the objects, because a Service keeps its address for a while when its pool is gone. */
@@ -175,6 +245,10 @@ export class Administrator {
       await reach(address)
     }
   }
+}
+
+function addressOtherThan(former: string): Promise<string> {
+  return until(async () => (await addressesOf('web')).find(address => address !== former), 'a new address for web')
 }
 
 async function defaultRanges(): Promise<readonly string[]> {

@@ -1,6 +1,7 @@
 /**
- * An administrator's commands in a random order: none takes an address from a Service without consent. `SEED=7` runs
- * one seed. Odd seeds start from 0.4.0, and the seed also chooses Helm 3 or Helm 4.
+ * An administrator's commands in a random order: none takes an address from a Service without consent, and in the end
+ * the last wish is in effect, at the latest after the consent that was offered for it. `SEED=7` runs one seed.
+ * Odd seeds start from 0.4.0, and the seed also chooses Helm 3 or Helm 4.
  */
 import assert from 'node:assert/strict'
 import { dirname, join } from 'node:path'
@@ -27,6 +28,8 @@ const COMMANDS = [
   'mistypeRangeTwice',
   'addRange',
   'renumberWithConsent',
+  'renumberAndRegret',
+  'uninstallAndReinstall',
   'forgetReuseFlag',
   'handOverAndRollBack',
   'rollBack',
@@ -83,6 +86,7 @@ for (const seed of SEEDS) {
         const owners = '--output=jsonpath={.items[*].metadata.ownerReferences}'
         assert.equal(await kubectl('get', 'ipaddresspools,l2advertisements', owners), '')
       })
+    await t.test('the last wish', () => administrator.getLastWish())
   })
 }
 
