@@ -72,4 +72,9 @@ export const PARTS: readonly Part[] = [
     sources: sources('src/control/speaker/layer2/clients/*.ts'),
     tests: tests('src/control/speaker/layer2/clients/*'),
   },
+  {
+    name: 'configure',
+    sources: sources('src/control/configure/*.ts'),
+    tests: tests('src/{control,apps}/configure/*'),
+  },
 ]
