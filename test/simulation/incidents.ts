@@ -5,6 +5,7 @@ import { parseAddress } from '../../src/core/ip/index.ts'
 import type { FaultKind } from '../framework/faults/kinds.ts'
 import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
+import { cannotReceive, cannotSend } from './one-way.ts'
 import { KINDS, type Scenario } from './scenario.ts'
 import { plainSetup, type Setup, servicePlan } from './setup.ts'
 
@@ -35,13 +36,15 @@ interface Setting {
 /** Its times count from its beginning. */
 export type Incident = (setting: Setting) => Omit<ScheduledFault, 'id'>[]
 
-/** Each kind of fault alone, and the pairs of faults that random schedules seldom leave undisturbed. */
+/** Each kind of fault alone, and the pairs and forms of faults that random schedules seldom leave undisturbed. */
 export const INCIDENTS: readonly Incident[] = [
   ...KINDS.map(alone),
   switchFails,
   secondOwnerDies,
   ownerMissesLabel,
   slowReunion,
+  ownerLosesDirection(cannotSend),
+  ownerLosesDirection(cannotReceive),
 ]
 
 export function oneIncident(
@@ -76,6 +79,12 @@ function alone(kind: FaultKind): Incident {
       if (nodes.length === 0 || hitsOwner) return [isLong ? { ...fault, endMs: LONG_MS } : fault]
     }
   }
+}
+
+function ownerLosesDirection(loss: typeof cannotSend): Incident {
+  return ({ dice, setup, owner, isLong }) => [
+    { ...loss(owner, setup.nodes), beginMs: 0, endMs: isLong ? dice.milliseconds(15, 60) : dice.milliseconds(1, 15) },
+  ]
 }
 
 /** The client misses the first announcements of the takeover. */

@@ -79,6 +79,9 @@ export interface Fault {
   readonly towards?: readonly string[]
 }
 
+/** In a partition or a one-way loss, the name of an API server that runs on no node. */
+export const API_SERVER = 'api-server'
+
 export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed', 'router-reboot']
 /** These end all processes of a node. */
 export const ENDS_PROGRAMS: readonly FaultKind[] = [...POWER_OFF, 'node-reset', 'node-shutdown', 'programs-killed']
@@ -175,7 +178,7 @@ export class ActiveFaults {
   /** Without `apiNode` the API server has a network of its own, which a node loses together with its link. */
   reachesApi(node: string, apiNode: string | undefined): boolean {
     if (this.hit(node, 'api-unreachable', 'address-lost', ...POWER_OFF)) return false
-    return apiNode === undefined ? this.hasLink(node) : this.reach(node, apiNode) && this.runsPrograms(apiNode)
+    return this.reach(node, apiNode ?? API_SERVER) && (apiNode === undefined || this.runsPrograms(apiNode))
   }
 }
 
