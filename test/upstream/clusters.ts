@@ -1,6 +1,7 @@
 /** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 import type { EventName } from './events.ts'
+import { FLOW_SERVICES, INGRESS_SERVICES, type Service } from './results.ts'
 
 export interface ComparedCluster extends ClusterOptions {
   /** The heading of its table. */
@@ -11,6 +12,8 @@ export interface ComparedCluster extends ClusterOptions {
   readonly hasIngress?: boolean
   /** Between nodes, only the ports that upstream needs are open. */
   readonly hasFirewall?: boolean
+  /** Default: layer 2 and BGP with each policy, on the node that the event hits. */
+  readonly services?: readonly Service[]
   readonly events: readonly EventName[]
 }
 
@@ -53,14 +56,23 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     hasIngress: true,
-    events: ['long-link-flap', 'pauses', 'power-loss', 'hang', 'reboot'],
+    services: INGRESS_SERVICES,
+    events: ['long-link-flap', 'pauses', 'long-pause', 'power-loss', 'hang', 'reboot'],
+  },
+  {
+    name: 'cut-off',
+    title: 'A node pauses or is cut off, and returns',
+    nodes: 3,
+    proxy: 'nftables',
+    services: FLOW_SERVICES,
+    events: ['pause', 'pauses', 'long-pause', 'cut', 'cannot-send', 'cannot-receive', 'pauses-after-cut'],
   },
   {
     name: 'two-nodes',
     title: 'Two nodes',
     nodes: 2,
     proxy: 'iptables',
-    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'shutdown-evpn', 'cpu-shortage'],
+    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'server-power-loss', 'shutdown-evpn', 'cpu-shortage'],
   },
   {
     name: 'firewall',

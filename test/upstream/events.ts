@@ -14,7 +14,7 @@ import type { Installation } from './results.ts'
 import type { Router } from './router.ts'
 
 export interface Scene {
-  /** It announces all layer 2 addresses. */
+  /** It announces the layer 2 addresses, except those of Services that are meant to be on another node. */
   readonly node: Machine
   readonly router: Router
   readonly installations: readonly Installation[]
@@ -25,7 +25,7 @@ export interface ClusterEvent {
   /** The event hits the first node, which has an API server. Other events hit the last one. */
   readonly hitsServer?: boolean
   readonly countsRestarts?: boolean
-  /** Behind an ingress, the workload also has sticky sessions and a stuck rollout. */
+  /** The node returns with its Pods, so what lasting-harm.ts counts need not have been lost. */
   readonly countsLosses?: boolean
   run(scene: Scene): unknown
   /** Ends a fault that would last. */
@@ -37,8 +37,11 @@ export interface ClusterEvent {
 /** Enough for Kubernetes to mark a node as not ready. */
 export const WHOLE_OUTAGE_SECONDS = 90
 
+const ONE_WAY_MS = 20_000
+
 const NODES = plan.nodes.map(({ name }) => name)
 const repair = () => faults.repairAll()
+const allExcept = (node: string) => [...NODES, 'router', 'client'].filter(name => name !== node)
 
 /** These faults hit the node one after the other, and last. */
 function lasting(...kinds: FaultKind[]): ClusterEvent {
@@ -79,13 +82,30 @@ export const EVENTS = {
     countsLosses: true,
     run: ({ node }) => faults.during('link-down', node.name, () => sleep(3500)),
   },
-  pauses: {
+  pause: { countsLosses: true, run: ({ node }) => pause(node.name, 3000) },
+  pauses: { countsLosses: true, run: () => pauseInTurn(3000) },
+  'long-pause': { countsLosses: true, run: ({ node }) => pause(node.name, 6000) },
+  cut: {
     countsLosses: true,
-    async run() {
-      for (const node of NODES.toReversed()) {
-        await pause(node, 3000)
-        await sleep(5000)
-      }
+    run: ({ node }) => faults.during('partition', node.name, () => sleep(15_000), allExcept(node.name)),
+  },
+  'cannot-send': {
+    countsLosses: true,
+    async run({ node }) {
+      await dropSentFrames(node.name)
+      // Otherwise chance would decide whether a wrong owner sends a gratuitous packet before it has caught up.
+      await whileClientForgets(0.1, () => sleep(2000))
+    },
+  },
+  'cannot-receive': {
+    countsLosses: true,
+    run: ({ node }) => faults.during('one-way-loss', allExcept(node.name), () => sleep(ONE_WAY_MS), [node.name]),
+  },
+  'pauses-after-cut': {
+    async run({ node }) {
+      await dropSentFrames(node.name)
+      await sleep(35_000) // all looks well again, but a wrong verdict from the outage may live on
+      await pauseInTurn(2000)
     },
   },
   'link-loss': {
@@ -116,15 +136,11 @@ export const EVENTS = {
   'speaker-stall': { run: ({ node }) => faults.during('speaker-frozen', node.name, () => sleep(3000)) },
   rollout: { run: ({ installations }) => Promise.all(installations.map(rollOutSpeakers)) },
   'rollout-new-clients': {
-    async run({ installations }) {
-      const forgetting = client.start(['sh', '-c', 'while sleep 1; do ip neighbor flush dev eth0; done'])
-      try {
+    run: ({ installations }) =>
+      whileClientForgets(1, async () => {
         // In turn: a real node starts one speaker, and three would compete for its CPU time.
         for (const installation of installations) await rollOutSpeakers(installation)
-      } finally {
-        forgetting.kill()
-      }
-    },
+      }),
   },
   drain: {
     run: ({ node }) => kubectl('drain', node.name, '--ignore-daemonsets', '--timeout=2m'),
@@ -153,8 +169,24 @@ export type EventName = keyof typeof EVENTS
 
 /** As in the snapshot of a virtual machine, the node keeps its carrier, and neither runs nor gets frames. */
 function pause(node: string, ms: number): Promise<void> {
-  const others = [...NODES, 'router', 'client'].filter(name => name !== node)
-  return faults.during('partition', node, () => faults.during('node-hangs', node, () => sleep(ms)), others)
+  return faults.during('partition', node, () => faults.during('node-hangs', node, () => sleep(ms)), allExcept(node))
+}
+
+async function pauseInTurn(ms: number): Promise<void> {
+  for (const node of NODES.toReversed()) {
+    await pause(node, ms)
+    await sleep(5000)
+  }
+}
+
+function dropSentFrames(node: string): Promise<void> {
+  return faults.during('one-way-loss', node, () => sleep(ONE_WAY_MS), allExcept(node))
+}
+
+/** The client forgets its ARP and NDP entries at this interval, so it uses whichever node answers first. */
+async function whileClientForgets(seconds: number, work: () => Promise<unknown>): Promise<void> {
+  const forgetting = client.start(['sh', '-c', `while sleep ${seconds}; do ip neighbor flush dev eth0; done`])
+  await work().finally(() => forgetting.kill())
 }
 
 async function shutDown({ name }: Machine, powerOffAfterMs: number): Promise<void> {

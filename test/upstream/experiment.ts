@@ -22,7 +22,7 @@ import {
   type Service,
 } from './results.ts'
 import { Router } from './router.ts'
-import { addressesOn, WORKLOAD_NAMESPACE, workload } from './workload.ts'
+import { addressesOf, affinityAddressOf, ownerOf, WORKLOAD_NAMESPACE, workload } from './workload.ts'
 
 /** Clients count as served after this time without a failure, and a connection as hung after it without an echo. */
 const QUIET_MS = 4000
@@ -61,10 +61,8 @@ export class Experiment {
     if (node !== this.#node) await this.#placeServicesOn(node)
     await this.#prepare()
     const scene = { node, router: this.#router, installations: this.#installations, shortageMs }
-    const watched = this.#services.filter(({ isIngress }) => isIngress && event.countsLosses)
-    const harms = await Promise.all(
-      watched.map(service => watchLastingHarm(service.installation, this.#addressesOf(service)[0]!)),
-    )
+    const watched = event.countsLosses ? this.#services : []
+    const harms = await Promise.all(watched.map(service => watchLastingHarm(service, node.name)))
     const fresh = new NewConnections(this.#addresses())
     let open: OpenConnections | undefined
     try {
@@ -80,7 +78,7 @@ export class Experiment {
         await event.run(scene)
         await this.#awaitOutcome(event, startedAt, fresh, open)
         const podsAfter = event.countsRestarts ? await this.#pods() : undefined
-        const losses = await Promise.all(harms.map(harm => harm.count()))
+        const losses = await Promise.all(harms.map(harm => harm?.count()))
         phase = this.#phase('event', startedAt, fresh, service => ({
           lost: losses[watched.indexOf(service)],
           open: countLost(open!.states, this.#addressesOf(service)),
@@ -96,7 +94,7 @@ export class Experiment {
     } finally {
       fresh.stop()
       open?.close()
-      await Promise.all(harms.map(harm => harm.stop()))
+      await Promise.all(harms.map(harm => harm?.stop()))
     }
   }
 
@@ -127,8 +125,8 @@ export class Experiment {
   async #prepare(): Promise<void> {
     await onAllMachines(machine => machine.startDaemons()) // a controller manager exits when it loses its Lease
     await this.#awaitPodsAndRoutes()
-    const addresses = this.#addresses('layer2').filter(address => !address.includes(':'))
-    const owners = new Map(addresses.map(address => [address, this.#node.name]))
+    const owners = this.#layer2Owners()
+    const addresses = [...owners.keys()]
     const watch = await OwnerWatch.start(addresses)
     try {
       await until(
@@ -136,12 +134,22 @@ export class Experiment {
           await removeOwnerRecords()
           return await holdsBy(Date.now() + QUIET_MS, () => watch.answeredOnlyBy(owners, 10))
         },
-        `only ${this.#node.name} to answer for ${addresses.join(', ')}`,
+        `only the winners of the election to answer for ${addresses.join(', ')}`,
       )
     } finally {
       await watch.stop()
     }
     await client.exec(['ip', 'neighbor', 'flush', 'dev', 'eth0'])
+  }
+
+  /** The node that must answer for each IPv4 address. */
+  #layer2Owners(): Map<string, string> {
+    const { name } = this.#node
+    const owners = new Map<string, string>()
+    for (const service of this.#services.filter(({ protocol }) => protocol === 'layer2'))
+      for (const address of [addressesOf(service, name)[0], affinityAddressOf(service, name)])
+        if (address !== undefined) owners.set(address, ownerOf(service, name))
+    return owners
   }
 
   /** An address for each open connection. They need an echo, which an ingress controller does not send. */
@@ -204,7 +212,7 @@ export class Experiment {
   }
 
   #addressesOf(service: Service): string[] {
-    return addressesOn(this.#node.name, service)
+    return addressesOf(service, this.#node.name)
   }
 
   #addresses(only?: Service['protocol']): string[] {

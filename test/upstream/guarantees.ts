@@ -24,6 +24,12 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'link-flap': 'served-crash',
   'long-link-flap': 'served-crash',
   pauses: 'served', // a node may pause before the previous one has caught up
+  pause: 'served-crash',
+  'long-pause': 'served-crash',
+  cut: 'served-partition',
+  'cannot-send': 'served-partition',
+  'cannot-receive': 'served-partition',
+  'pauses-after-cut': 'served',
   'frozen-speaker': 'served-crash',
   'link-loss': 'served-crash',
   'speaker-stall': 'served-crash',
@@ -52,7 +58,11 @@ export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measur
   if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
   if (ours.protocol === 'bgp') return exceeded('served', ours)
   const avoided = ours.installation === 'ha' ? boundOfAllConnections(bound, ours) : undefined
-  return [...exceeded(nodes > 2 ? bound : 'served', ours), ...(avoided ? exceeded(avoided, ours, lengthOf) : [])]
+  return [
+    ...exceeded(nodes > 2 ? bound : 'served', ours),
+    ...(avoided ? exceeded(avoided, ours, lengthOf) : []),
+    ...harmsOtherNode(ours),
+  ]
 }
 
 function boundOfAllConnections(bound: string, { isIngress, policy }: Measurement): string | undefined {
@@ -74,6 +84,16 @@ function exceeded(
     const text = `new connections to ${address} failed for ${ms / 1000} s, and ${name} allows ${boundMs(name) / 1000} s`
     return { figure: 'guarantee', text }
   })
+}
+
+/** Upstream does that by chance when a node returns, which would hide it in some runs. */
+function harmsOtherNode({ isOnOtherNode, open, lost }: Measurement): Difference[] {
+  if (!isOnOtherNode) return []
+  const harms: Difference[] = []
+  const flows = lost?.['UDP flows']
+  if (open?.reset) harms.push({ figure: 'reset', text: `${open.reset} connections through another node were reset` })
+  if (flows) harms.push({ figure: 'UDP flows', text: `${flows} UDP flows through another node were lost` })
+  return harms
 }
 
 /** Upstream resets connections at each return, so no comparison would notice that `ha` does too. */

@@ -10,12 +10,12 @@ import type { ComparedCluster } from './clusters.ts'
 import { EVENTS, type EventName, WHOLE_OUTAGE_SECONDS } from './events.ts'
 import { Experiment } from './experiment.ts'
 import { MEMBERLIST_PORTS, namespaceOf } from './installations.ts'
-import { type EventResult, INGRESS_SERVICES, INSTALLATIONS, SERVICES } from './results.ts'
+import { type EventResult, INSTALLATIONS, SERVICES } from './results.ts'
 import { rowsOf } from './table.ts'
 
 const cluster: ComparedCluster = JSON.parse(process.env.TEST_CLUSTER!)
 const [output = '', shortageMs] = process.argv.slice(2)
-const experiment = new Experiment(cluster.hasIngress ? INGRESS_SERVICES : SERVICES)
+const experiment = new Experiment(cluster.services ?? SERVICES)
 
 async function resultOf(event: EventName): Promise<EventResult> {
   const lasting = cluster.hasIngress ? { ...EVENTS[event], maxSeconds: WHOLE_OUTAGE_SECONDS } : EVENTS[event]

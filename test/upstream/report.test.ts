@@ -45,6 +45,7 @@ const CASES: [name: string, upstream: Partial<Measurement>, ours: Partial<Measur
   ['a reset where upstream keeps connections', KEPT, RESET, /5 open connections were reset/],
   ['a hang where upstream resets', RESET, HUNG, /5 open connections hang/],
   ['a reset where upstream hangs', HUNG, RESET],
+  ['more moved UDP flows', { lost: { 'UDP flows': 1 } }, { lost: { 'UDP flows': 9 } }],
   ['one more restart', { restarts: 1 }, { restarts: 2 }, /restarted 2 times/],
 ]
 
@@ -112,6 +113,31 @@ test('after the boot of a single node, up to 5 s more are tolerated', () => {
 })
 
 const HA = { installation: 'ha' } as const
+const ELSEWHERE = { isOnOtherNode: true, policy: 'Cluster' } as const
+const FLOWS = { lost: { 'UDP flows': 4 } }
+const SESSION = { isIngress: true, lost: { sessions: 1 } }
+
+/** Upstream loses nothing in these cases. */
+const LASTING: [name: string, event: string, ours: Partial<Measurement>, isTolerated: boolean][] = [
+  ['flows that move with their address', 'pause', { ...HA, ...FLOWS }, true],
+  ['affinities that move with their address', 'pause', { lost: { affinities: 4 } }, true],
+  ['flows through another node', 'pause', { ...HA, ...ELSEWHERE, ...FLOWS }, false],
+  ['flows through a node that pauses later', 'pauses', { ...HA, ...ELSEWHERE, ...FLOWS }, true],
+  ["flows to the silent node's Pod", 'long-pause', { ...HA, ...ELSEWHERE, ...FLOWS }, true],
+  ['those flows without high availability', 'long-pause', { ...ELSEWHERE, ...FLOWS }, false],
+  ["flows to another node's own Pod", 'cut', { ...HA, ...ELSEWHERE, ...FLOWS, policy: 'Local' }, false],
+  ['a sticky session', 'pauses', { ...HA, ...SESSION }, false],
+  ['a sticky session', 'long-pause', { ...HA, ...SESSION }, true],
+  ['a deleted Pod', 'long-pause', { ...HA, isIngress: true, lost: { Pods: 1 } }, false],
+]
+
+for (const [name, event, ours, isTolerated] of LASTING)
+  test(`in ${event}, the loss of ${name} ${isTolerated ? 'is tolerated' : 'fails'}`, () => {
+    const result = { ...resultOf({ ...ours, installation: 'upstream', lost: {} }, ours), event }
+    assert.equal(toleratedOf(result).length > 0, isTolerated)
+    assert.equal(failuresOf(result).length > 0, !isTolerated)
+  })
+
 const BGP = { protocol: 'bgp' } as const
 const local = (seconds: number) => ({ outages: { ipv4: failing(seconds) } })
 const behindIngress = (seconds: number) => ({ isIngress: true, outages: { ipv4: failing(seconds, 3) } })
@@ -128,8 +154,10 @@ const GUARANTEES: [name: string, where: string, ours: Partial<Measurement>, fail
   ['a failover of 7 s with policy Cluster', 'workers hang', withCluster(failing(7)), /served-hang/],
   ['a dead Pod that `ha` uses for 9 s', 'workers hang', { ...HA, ...withCluster(failing(9, 3)) }, /avoided-hang/],
   ['a dead Pod behind an ingress', 'behind-ingress power-loss', behindIngress(45)],
-  ['the same for 9 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(9) }, /ingress allows 8 s/],
+  ['the same for 12 s with `ha`', 'behind-ingress power-loss', { ...HA, ...behindIngress(12) }, /ingress allows 10 s/],
   ['one failure while the API server restarts', 'two-nodes api-restart', local(0.1), /undisturbed/],
+  ['resets on another node', 'cut-off cut', { ...ELSEWHERE, ...RESET }, /5 connections through another node/],
+  ['moved flows on another node', 'cut-off cut', { ...ELSEWHERE, ...FLOWS }, /4 UDP flows through another node/],
   ['resets by the default fail-back', 'workers hang return', RESET],
   ['resets with `ha` when the node returns', 'workers hang return', { ...HA, ...RESET }, /5 open connections/],
 ]

@@ -4,9 +4,9 @@ import { type Difference, type EventResult, type Measurement, type Phase, type S
 import { INSTALLATION_TITLES } from './titles.ts'
 import { isTolerated } from './tolerated.ts'
 
-export function serviceTitleOf({ protocol, policy, isIngress }: Service): string {
+export function serviceTitleOf({ protocol, policy, isIngress, isOnOtherNode }: Service): string {
   if (isIngress) return 'ingress'
-  return `${protocol === 'bgp' ? 'BGP' : 'layer 2'}, ${policy}`
+  return `${protocol === 'bgp' ? 'BGP' : 'layer 2'}, ${policy}${isOnOtherNode ? ', on another node' : ''}`
 }
 
 const titleOf = (event: string, { name }: Phase) => (name === 'return' ? `${event}, return` : event)

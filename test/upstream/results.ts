@@ -14,6 +14,10 @@ export interface Service {
   readonly policy: (typeof POLICIES)[number]
   /** The Service leads to Traefik, which connects to the application's Pods. */
   readonly isIngress?: boolean
+  /** Another node announces it than the one that the event hits. */
+  readonly isOnOtherNode?: boolean
+  /** It also has UDP flows. With policy Cluster, a second Service on the same node has `ClientIP` affinity. */
+  readonly hasFlows?: boolean
 }
 
 export const SERVICES: readonly Service[] = PROTOCOLS.flatMap(protocol =>
@@ -29,6 +33,11 @@ export const INGRESS_SERVICES: readonly Service[] = INSTALLATIONS.map(installati
   policy: 'Local',
   isIngress: true,
 }))
+
+/** BGP is left out, because chance decides whether a hold timer expires during a pause. */
+export const FLOW_SERVICES: readonly Service[] = [false, true].flatMap(isOnOtherNode =>
+  SERVICES.filter(({ protocol }) => protocol === 'layer2').map(one => ({ ...one, isOnOtherNode, hasFlows: true })),
+)
 
 /** For each Service. With so many, it is all but certain that each of three nodes has one. */
 export const OPEN_CONNECTIONS = 16
@@ -63,9 +72,12 @@ export interface Measurement extends Service {
   readonly lost?: Losses
 }
 
-/** Sticky sessions that went to another Pod, and healthy Pods that Kubernetes deleted. */
-export type Losses = Readonly<Record<(typeof LOSSES)[number], number>>
-export const LOSSES = ['sessions', 'Pods'] as const
+/** Healthy Pods that Kubernetes deleted, and sticky sessions, flows and affinities that went to another Pod. */
+export const LOSSES = ['sessions', 'Pods', 'UDP flows', 'affinities'] as const
+export type Loss = (typeof LOSSES)[number]
+export type Losses = Readonly<Partial<Record<Loss, number>>>
+/** Chance decides how many of these a Pod has, so only "some" and "none" are compared. */
+const RANDOM_LOSSES: readonly Loss[] = ['UDP flows', 'affinities']
 
 /** An event itself, or the return to normal after it. */
 export interface Phase {
@@ -108,7 +120,7 @@ export function failingSeconds({ outages }: Measurement): number {
 
 /** A way in which ours is worse than upstream, or than it promises. */
 export interface Difference {
-  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | 'lost' | 'guarantee'
+  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | Loss | 'guarantee'
   readonly text: string
   /** By how much the outage is longer. */
   readonly extraSeconds?: number
@@ -132,7 +144,8 @@ export function whyWorse(ours: Measurement, upstream: Measurement): Difference[]
     })
   for (const what of LOSSES) {
     const [own = 0, theirs = 0] = [ours.lost?.[what], upstream.lost?.[what]]
-    if (own > theirs) reasons.push({ figure: 'lost', text: `${own} ${what} were lost, and ${theirs} of upstream's` })
+    if (theirs > 0 && RANDOM_LOSSES.includes(what)) continue
+    if (own > theirs) reasons.push({ figure: what, text: `${own} ${what} were lost, and ${theirs} of upstream's` })
   }
   return reasons
 }

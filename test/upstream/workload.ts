@@ -5,9 +5,11 @@ import {
   applicationYaml,
   ECHO_CONTAINER,
   ECHO_SCRIPT,
+  nameScript,
   runsScript,
   spreadServers,
   traefikYaml,
+  WEB_CONTAINER,
 } from '../framework/workloads/index.ts'
 import { classOf, namespaceOf, portOf } from './installations.ts'
 import {
@@ -31,9 +33,12 @@ const PREFIXES: Record<Protocol, string[]> = {
   layer2: ['192.168.10.', 'fd00:192:168:10::'],
   bgp: ['203.0.113.', '2001:db8:113::'],
 }
+/** The port on which a Pod answers TCP and UDP with the name of its node. */
+const NAME_PORT = 8081
 const CONTAINER = {
   ...ECHO_CONTAINER,
-  ...runsScript(`process.on('SIGTERM', () => process.exit()); ${ECHO_SCRIPT}`),
+  ...runsScript(`process.on('SIGTERM', () => process.exit()); ${ECHO_SCRIPT}; ${nameScript(NAME_PORT)}`),
+  env: WEB_CONTAINER.env,
   readinessProbe: undefined,
   lifecycle: { preStop: { sleep: { seconds: 3 } } },
 }
@@ -46,22 +51,39 @@ function poolOf({ installation, protocol }: Service): string[][] {
   return Array.from({ length: POOL_SIZE }, (_, i) => prefixes.map(prefix => prefix + (first + i)))
 }
 
+/** The node that announces the Service, if the event hits `node`. Each of two other nodes gets one policy. */
+export function ownerOf({ isOnOtherNode, policy }: Service, node: string): string {
+  if (!isOnOtherNode) return node
+  return plan.nodes.filter(({ name }) => name !== node)[POLICIES.indexOf(policy)]!.name
+}
+
+/** The Service's addresses, if the event hits `node`. */
+export function addressesOf(service: Service, node: string): string[] {
+  return addressesWonBy(ownerOf(service, node), service)[POLICIES.indexOf(service.policy)]!
+}
+
+/** With policy Local there is no such address, because a node has only one Pod to choose. */
+export function affinityAddressOf(service: Service, node: string): string | undefined {
+  if (!service.hasFlows || service.policy === 'Local') return undefined
+  return addressesWonBy(ownerOf(service, node), service)[POLICIES.length]![0]
+}
+
 /** Addresses for which the node wins the layer 2 election, so that an event on it hits all installations alike. */
-export function addressesOn(node: string, service: Service): string[] {
+function addressesWonBy(node: string, service: Service): string[][] {
   const wins = (address: string) => {
     const rankOf = (name: string) => hash('sha256', `${name}#${address}`)
     return plan.nodes.every(({ name }) => rankOf(node) <= rankOf(name))
   }
-  return poolOf(service).filter(([ipv4]) => wins(ipv4!))[POLICIES.indexOf(service.policy)]!
+  return poolOf(service).filter(([ipv4]) => wins(ipv4!))
 }
 
-/** The Services, announced by this node, and all that they need. */
+/** The Services for an event that hits this node, and all that they need. */
 export function workload(services: readonly Service[], node: string): string {
   const objects = services.flatMap(service => [
     podsOf(service),
     advertisedPool(service),
     ...(service.protocol === 'bgp' ? [peer(service.installation)] : []),
-    loadBalancer(service, addressesOn(node, service)),
+    ...loadBalancers(service, node),
   ])
   const namespace = `{ apiVersion: v1, kind: Namespace, metadata: { name: ${WORKLOAD_NAMESPACE} } }`
   return [namespace, ...new Set(objects)].join('\n---')
@@ -107,12 +129,27 @@ spec:
   dualStackAddressFamily: ${installation !== 'upstream'}`
 }
 
-function loadBalancer({ installation, protocol, policy, isIngress }: Service, addresses: readonly string[]): string {
+function loadBalancers(service: Service, node: string): string[] {
+  const ports = [{ name: 'tcp', protocol: 'TCP', port: 80, targetPort: service.isIngress ? 'web' : 8080 }]
+  if (service.hasFlows) ports.push({ name: 'udp', protocol: 'UDP', port: 80, targetPort: NAME_PORT })
+  const main = loadBalancer(service, addressesOf(service, node), ports, 'None')
+  const address = affinityAddressOf(service, node)
+  if (address === undefined) return [main]
+  return [main, loadBalancer(service, [address], [{ port: 80, targetPort: NAME_PORT }], 'ClientIP')]
+}
+
+function loadBalancer(
+  { installation, protocol, policy, isOnOtherNode }: Service,
+  addresses: readonly string[],
+  ports: readonly object[],
+  affinity: 'None' | 'ClientIP',
+): string {
+  const name = [installation, protocol, policy, isOnOtherNode && 'other', affinity === 'ClientIP' && 'affinity']
   return `
 apiVersion: v1
 kind: Service
 metadata:
-  name: ${installation}-${protocol}-${policy.toLowerCase()}
+  name: ${name.filter(Boolean).join('-').toLowerCase()}
   namespace: ${WORKLOAD_NAMESPACE}
   annotations: { metallb.io/loadBalancerIPs: '${addresses.join()}' }
 spec:
@@ -121,5 +158,6 @@ spec:
   ipFamilyPolicy: ${addresses.length === 2 ? 'RequireDualStack' : 'SingleStack'}
   externalTrafficPolicy: ${policy}
   selector: { app: ${appOf(installation)} }
-  ports: [{ port: 80, targetPort: ${isIngress ? 'web' : 8080} }]`
+  sessionAffinity: ${affinity}
+  ports: ${JSON.stringify(ports)}`
 }

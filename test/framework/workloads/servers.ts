@@ -4,10 +4,15 @@ import { BUSYBOX_IMAGE } from '../kubernetes/setup/components.ts'
 const READINESS_PROBE = { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
 
 export const ECHO_SCRIPT = "net.createServer(socket => socket.on('error', () => {}).pipe(socket)).listen(8080)"
-const NAME_SCRIPT = `net.createServer(socket => socket.on('error', () => {}).end(process.env.NODE)).listen(8080);
-const udp = dgram.createSocket('udp6', (_, from) => udp.send(process.env.NODE, from.port, from.address)).bind(8080)`
 const HTTP_SCRIPT = `http.createServer((_, response) => response.end('ok'))
   .on('upgrade', (_, socket) => socket.on('error', () => {}).pipe(socket)).listen(8080)`
+
+/** Answers TCP and UDP with the variable NODE. */
+export function nameScript(port: number): string {
+  return `net.createServer(socket => socket.on('error', () => {}).end(process.env.NODE)).listen(${port});
+    const udp = dgram.createSocket('udp6', (_, from) => udp.send(process.env.NODE, from.port, from.address));
+    udp.bind(${port})`
+}
 
 /** The fields of a container that runs the script with the Node.js of our image. */
 export function runsScript(script: string): object {
@@ -83,7 +88,7 @@ export function echoServers(app: string, nodeSelector: object = {}): string {
 
 /** A server on each node that the selector matches. It answers TCP and UDP with the name of its node. */
 export function namedServers(app: string, nodeSelector: object = {}): string {
-  const container = { ...WEB_CONTAINER, ...runsScript(NAME_SCRIPT), readinessProbe: READINESS_PROBE }
+  const container = { ...WEB_CONTAINER, ...runsScript(nameScript(8080)), readinessProbe: READINESS_PROBE }
   return workloadYaml('DaemonSet', app, { nodeSelector, containers: [container] })
 }
 
