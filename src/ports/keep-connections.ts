@@ -57,6 +57,8 @@ export interface PassingKernel {
   /** Where the node has had a connection. The kernel adds to them. */
   held(): LinkAddress[]
   changeHeld(change: { readonly add?: readonly LinkAddress[]; readonly remove?: readonly LinkAddress[] }): void
+  /** The indexes of the links on which a new or unknown connection has arrived in the last seconds. */
+  linksWithClients(): number[]
   /** Reads the whole conntrack table, with pauses for other work. */
   connections(): AsyncIterable<TrackedConnection>
   /** Tests whether the firewall would let a passed packet out to this address. Nothing leaves the node. */

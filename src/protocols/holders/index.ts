@@ -1,8 +1,9 @@
 export { MAX_HOPS } from './chain.ts'
-export { HolderLink } from './link.ts'
+export { EVIDENCE_MS, HolderLink } from './link.ts'
 export {
   decodeMessage,
   ECHO_ADDRESS_OFFSET,
+  foreignProbeLength,
   headerOf,
   MAGIC,
   type MessageType,

@@ -8,21 +8,40 @@ import { TICK_MS } from './peer.ts'
 const host = (value: number): Address => ({ family: 'ipv4', value: BigInt(value) })
 const WEB = host(5000)
 
-/** Nodes 0 to `count` - 1. The kernel of a `stopped` one still echoes; a `filtered` one sends no probes. */
+/** The kernel of a `stopped` node still echoes. A `filtered` one cannot send from a foreign source. */
+type Fault = 'cut' | 'cannot send' | 'cannot receive' | 'stopped' | 'filtered'
+
+/** Nodes 0 to `count` - 1. Clients use the nodes in `used` as long as these can send and receive. */
 function network(count: number) {
-  const faults = new Map<number, 'cut' | 'stopped' | 'filtered'>()
-  const sent = { claim: 0, echo: 0 }
+  const faults = new Map<number, Fault>()
+  const used = new Set(Array.from({ length: count }, (_, at) => at))
+  const sent = { claim: 0, own: 0, foreign: 0 }
+  const sends = (node: number) => faults.get(node) !== 'cut' && faults.get(node) !== 'cannot send'
+  const receives = (node: number) => faults.get(node) !== 'cut' && faults.get(node) !== 'cannot receive'
+  const passes = (from: number, to: number) => from === to || (sends(from) && receives(to))
   const deliver = (from: number, bytes: Uint8Array, to: Address | undefined) => {
     const message = decodeMessage(bytes, 'ipv4')!
-    const reaches = (other: number) => other === from || ![from, other].some(one => faults.get(one) === 'cut')
-    sent[message.type]++
-    if (to === undefined) for (const node of nodes.filter((_, at) => reaches(at))) node.receive(message, host(from))
-    else if (reaches(Number(to.value)) && faults.get(from) !== 'filtered') nodes[from]!.receive(message, to)
+    const kind = message.type === 'claim' ? 'claim' : message.source
+    sent[kind]++
+    if (to === undefined) {
+      for (const node of nodes.filter((_, at) => passes(from, at))) node.receive(message, host(from))
+      return
+    }
+    const isFiltered = kind === 'foreign' && faults.get(from) === 'filtered'
+    if (passes(from, Number(to.value)) && passes(Number(to.value), from) && !isFiltered)
+      nodes[from]!.receive(message, to)
   }
-  const nodes: HolderLink[] = Array.from({ length: count }, (_, at) => {
-    const isService = ({ value }: Address) => value === WEB.value
-    return new HolderLink({ index: 2, own: host(at), isService, send: (bytes, to) => deliver(at, bytes, to) })
-  })
+  const nodes: HolderLink[] = Array.from(
+    { length: count },
+    (_, at) =>
+      new HolderLink({
+        index: 2,
+        own: host(at),
+        isService: ({ value }) => value === WEB.value,
+        hasClients: () => used.has(at) && sends(at) && receives(at),
+        send: (bytes, to) => deliver(at, bytes, to),
+      }),
+  )
   const installed = new Map<number, ReturnType<HolderLink['routes']>>()
   const run = (ms: number) => {
     for (let time = 0; time < ms; time += TICK_MS) {
@@ -37,7 +56,7 @@ function network(count: number) {
       path.push(Number(hop.value))
     return path
   }
-  return { nodes, faults, sent, run, pathFrom }
+  return { nodes, faults, used, sent, run, pathFrom }
 }
 
 test('among 200 nodes a packet visits only the holders, in rising order', () => {
@@ -52,13 +71,13 @@ test('among 200 nodes a packet visits only the holders, in rising order', () => 
   assert.deepEqual(pathFrom(100), [7, 150])
 })
 
-test('holders send a claim each second and get a probe each minute; other nodes send a claim each minute', () => {
+test('holders send a claim each second and get two probes each minute; other nodes send a claim each minute', () => {
   const { nodes, sent, run } = network(3)
   nodes[0]!.hold([WEB])
   run(10_000)
-  Object.assign(sent, { claim: 0, echo: 0 })
+  Object.assign(sent, { claim: 0, own: 0, foreign: 0 })
   run(60_000)
-  assert.deepEqual(sent, { claim: 60 + 2, echo: 2 })
+  assert.deepEqual(sent, { claim: 60 + 2, own: 2, foreign: 2 })
 })
 
 test('whenever a holder is cut off, it stays for 10 s, is gone after 11.5 s, and is back within 1.25 s', () => {
@@ -81,6 +100,74 @@ test('whenever a holder is cut off, it stays for 10 s, is gone after 11.5 s, and
     }
 })
 
+for (const fault of ['cut', 'cannot send', 'cannot receive'] as const)
+  for (const count of [2, 3])
+    test(`one of ${count} nodes keeps the other holders through its own outage: ${fault}`, () => {
+      for (const startMs of [1000, 30_000, 58_000])
+        for (const outageMs of [5000, 20_000, 300_000]) {
+          const { nodes, faults, run, pathFrom } = network(count)
+          for (const node of nodes.slice(1)) node.hold([WEB])
+          run(startMs)
+          const before = pathFrom(0)
+          assert.equal(before.length, count - 1)
+          faults.set(0, fault)
+          run(outageMs)
+          faults.clear()
+          for (let ms = 0; ms < 15_000; ms += TICK_MS) {
+            assert.deepEqual([pathFrom(0), nodes[0]!.peers('filtered')], [before, []])
+            assert.ok(nodes[0]!.peers('reachable').every(peer => !peer.haveClaimsEnded))
+            run(TICK_MS)
+          }
+        }
+    })
+
+test('a node that could not send passes packets to a new holder one tick after its return', () => {
+  const { nodes, faults, sent, run, pathFrom } = network(3)
+  faults.set(0, 'cannot send')
+  nodes[1]!.hold([WEB])
+  run(20_000)
+  assert.deepEqual([nodes[0]!.peers('filtered'), sent.foreign], [[], 1])
+  faults.clear()
+  run(TICK_MS)
+  assert.deepEqual(pathFrom(0), [1])
+})
+
+test('a holder that cannot receive is given up, is not taken for filtered, and is back within 1.25 s', () => {
+  const { nodes, faults, run, pathFrom } = network(2)
+  nodes[0]!.hold([WEB])
+  run(1000)
+  faults.set(0, 'cannot receive')
+  run(75_000)
+  assert.deepEqual([pathFrom(1), nodes[1]!.peers('filtered')], [[], []])
+  faults.clear()
+  run(1250)
+  assert.deepEqual(pathFrom(1), [0])
+})
+
+test('a node without clients gives up a dead holder in time if another node answers', () => {
+  const { nodes, faults, used, run, pathFrom } = network(3)
+  used.clear()
+  for (const at of [0, 1]) nodes[at]!.hold([WEB])
+  run(30_000)
+  faults.set(0, 'cut')
+  run(11_500)
+  assert.deepEqual(pathFrom(2), [1])
+})
+
+test('the survivor of two nodes gives up the other about 2 s after the first client, if none came earlier', () => {
+  const { nodes, faults, used, run, pathFrom } = network(2)
+  used.clear()
+  nodes[0]!.hold([WEB])
+  run(1000)
+  faults.set(0, 'cut')
+  run(60_000)
+  used.add(1)
+  run(2000)
+  assert.deepEqual(pathFrom(1), [0])
+  run(TICK_MS)
+  assert.deepEqual(pathFrom(1), [])
+})
+
 test('a holder that the previous process knew stays while its kernel answers', () => {
   const { nodes, faults, run, pathFrom } = network(2)
   faults.set(0, 'stopped')
@@ -93,13 +180,16 @@ test('a holder that the previous process knew stays while its kernel answers', (
 })
 
 test('a filter of source addresses is found at once, and its changes within about a minute', () => {
-  const { nodes, faults, run, pathFrom } = network(2)
+  const { nodes, faults, sent, run, pathFrom } = network(2)
   faults.set(1, 'filtered')
   nodes[0]!.hold([WEB])
   run(1000)
   assert.deepEqual(pathFrom(1), [])
   run(4000)
   assert.equal(nodes[1]!.peers('filtered').length, 1)
+  sent.foreign = 0
+  run(120_000)
+  assert.equal(sent.foreign, 2, 'a switch may count each of them as a violation')
   faults.clear()
   run(65_000)
   assert.deepEqual(pathFrom(1), [0])

@@ -1,8 +1,8 @@
 /** This node on one link, in one IP family: sends its claims, and follows those of the others. */
 import { type Address, sameAddress } from '../../core/ip/index.ts'
 import { routesOf } from './chain.ts'
-import { encodeClaims, encodeEcho, type Message } from './message.ts'
-import { Peer } from './peer.ts'
+import { encodeClaims, encodeEcho, type Message, type ProbeSource } from './message.ts'
+import { Peer, TICK_MS } from './peer.ts'
 
 export interface HolderLinkOptions {
   readonly index: number
@@ -10,9 +10,17 @@ export interface HolderLinkOptions {
   readonly own: Address
   /** Claims of other addresses are ignored: they belong to another cluster. */
   readonly isService: (address: Address) => boolean
+  /** Whether a client has begun a connection, or sent a packet of an unknown one, within the last `EVIDENCE_MS`. */
+  readonly hasClients: () => boolean
   /** Without `to`, to all hosts of the link and to this one. */
   readonly send: (message: Uint8Array, to?: Address) => void
 }
+
+/**
+ * For this long, an echo or a client's packet shows that this node's link works. The time is shorter than the silence
+ * that ends a holder, so nothing from before an outage counts by then.
+ */
+export const EVIDENCE_MS = 8000
 
 const CLAIM_TICKS = 4
 const IDLE_TICKS = 240
@@ -30,6 +38,7 @@ export class HolderLink {
   #held: readonly Address[] = []
   #claims = encodeClaims([])
   #ticks = 0
+  #echoTick = -Infinity
   #burstEnd = 0
   #unheardRounds = 0
   #hasChanged = false
@@ -93,7 +102,7 @@ export class HolderLink {
   restore(holder: Address, address: Address): void {
     this.#update(this.#peers.get(holder.value) ?? this.#add(holder), peer => {
       peer.claimed([address.value])
-      peer.echoed()
+      peer.echoed('foreign')
     })
   }
 
@@ -103,25 +112,26 @@ export class HolderLink {
   }
 
   receive(message: Message, from: Address): void {
-    const { own, isService, send } = this.#options
+    const { own, isService } = this.#options
     this.#unheardRounds = 0
     if (sameAddress(from, own)) return
     this.neighbor = from
     const known = this.#peers.get(from.value)
     if (message.type === 'echo') {
-      if (known !== undefined) this.#update(known, peer => peer.echoed())
+      this.#echoTick = this.#ticks
+      if (known !== undefined) this.#update(known, peer => peer.echoed(message.source) && this.#probe(from, 'foreign'))
       return
     }
     const claims = message.addresses.filter(isService).map(({ value }) => value)
     if (known === undefined && (claims.length === 0 || this.#peers.size >= MAX_PEERS)) return
     this.#update(known ?? this.#add(from), peer => peer.claimed(claims))
-    if (known === undefined) send(encodeEcho(own), from)
+    if (known === undefined) this.#probe(from, 'own')
   }
 
   tick(): void {
-    const { own, send } = this.#options
+    const isLinkProven = this.#checkLink()
     for (const peer of this.#peers.values()) {
-      this.#update(peer, () => peer.tick() && send(encodeEcho(own), peer.address))
+      this.#update(peer, () => peer.tick(isLinkProven) && this.#probe(peer.address, 'own'))
       if (peer.isGone) this.#peers.delete(peer.address.value)
     }
     const ticks = this.#ticks++
@@ -129,7 +139,23 @@ export class HolderLink {
     const interval = this.hasClaims || this.#unheardRounds > 0 ? CLAIM_TICKS : IDLE_TICKS
     if (ticks >= this.#burstEnd && ticks % interval !== 0) return
     this.#unheardRounds++
-    for (const message of this.#claims) send(message)
+    for (const message of this.#claims) this.#options.send(message)
+  }
+
+  /**
+   * A node that is cut off finds all others silent. If it gave them up, it would reset their connections at its return.
+   * So it needs an echo from some other node, or clients, which are all that the survivor of two nodes has.
+   */
+  #checkLink(): boolean {
+    if ((this.#ticks - this.#echoTick) * TICK_MS < EVIDENCE_MS) return true
+    if (![...this.#peers.values()].some(peer => peer.isSilent)) return false
+    if (this.neighbor !== undefined) this.#probe(this.neighbor, 'own')
+    return this.#options.hasClients()
+  }
+
+  #probe(to: Address, source: ProbeSource): void {
+    const { own, send } = this.#options
+    send(encodeEcho(own, source), to)
   }
 
   #add(address: Address): Peer {

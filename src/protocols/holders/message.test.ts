@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
-import { decodeMessage, encodeClaims, headerOf } from './message.ts'
+import { decodeMessage, encodeClaims, encodeEcho, headerOf } from './message.ts'
 
 test('a claim has these bytes, and no part of an address is read', () => {
   const addresses = [parseAddress('192.0.2.10')!]
@@ -10,6 +10,18 @@ test('a claim has these bytes, and no part of an address is read', () => {
   assert.deepEqual(decodeMessage(bytes, 'ipv4'), { type: 'claim', addresses })
   assert.equal(decodeMessage(bytes, 'ipv6'), undefined)
   for (const cut of [0, 1, 2, 3, 5, 6, 7]) assert.equal(decodeMessage(bytes.subarray(0, cut), 'ipv4'), undefined)
+})
+
+test('both kinds of probes begin with the address to which the rules of every release send them back', () => {
+  const foreign = Uint8Array.of(0x6d, 0x6b, 0x63, 2, 192, 0, 2, 1)
+  const own = Uint8Array.of(...foreign, 192, 0, 2, 1)
+  for (const [source, bytes] of [
+    ['foreign', foreign],
+    ['own', own],
+  ] as const) {
+    assert.deepEqual(encodeEcho(parseAddress('192.0.2.1')!, source), bytes)
+    assert.deepEqual(decodeMessage(bytes, 'ipv4'), { type: 'echo', source })
+  }
 })
 
 test('other magic, other types and oversized messages are ignored', () => {

@@ -11,7 +11,7 @@ export const MAGIC: readonly number[] = [0x6d, 0x6b, 0x63]
 const TYPES = {
   /** To all hosts of a link: the sender has connections to these addresses. */
   claim: 1,
-  /** To one node, whose rules send it back to the address in it. */
+  /** To one node, whose rules send it back to the first address in it. */
   echo: 2,
   /** Over loopback: renews the lease of the rules. */
   renewal: 3,
@@ -20,7 +20,14 @@ const TYPES = {
 } as const
 
 export type MessageType = keyof typeof TYPES
-export type Message = { readonly type: 'echo' } | { readonly type: 'claim'; readonly addresses: readonly Address[] }
+/**
+ * The source address of a probe. A probe with the sender's own shows that the other node hears it. Only then does the
+ * loss of one with a foreign source show a filter.
+ */
+export type ProbeSource = 'own' | 'foreign'
+export type Message =
+  | { readonly type: 'echo'; readonly source: ProbeSource }
+  | { readonly type: 'claim'; readonly addresses: readonly Address[] }
 
 const HEADER_BYTES = 4
 export const ECHO_ADDRESS_OFFSET = HEADER_BYTES
@@ -29,7 +36,14 @@ const MAX_ADDRESS_BYTES = 1200
 
 export const headerOf = (type: MessageType): Uint8Array => Uint8Array.of(...MAGIC, TYPES[type])
 
-export const encodeEcho = (sender: Address): Uint8Array => Uint8Array.of(...headerOf('echo'), ...addressBytes(sender))
+/** The sender's rules give a probe of this length the foreign source. */
+export const foreignProbeLength = (family: Family): number => HEADER_BYTES + BITS[family] / 8
+
+/** A probe that keeps its own source has the sender's address twice. The rules of all releases send both kinds back. */
+export function encodeEcho(sender: Address, source: ProbeSource): Uint8Array {
+  const address = addressBytes(sender)
+  return Uint8Array.of(...headerOf('echo'), ...address, ...(source === 'own' ? address : []))
+}
 
 /** At least one message: an empty one withdraws earlier claims. */
 export function encodeClaims(addresses: readonly Address[]): Uint8Array[] {
@@ -46,7 +60,8 @@ export function decodeMessage(bytes: Uint8Array, family: Family): Message | unde
   const length = bytes.length - HEADER_BYTES
   if (MAGIC.some((byte, at) => bytes[at] !== byte) || length > MAX_ADDRESS_BYTES || length % size !== 0)
     return undefined
-  if (bytes[MAGIC.length] === TYPES.echo) return { type: 'echo' }
+  if (bytes[MAGIC.length] === TYPES.echo)
+    return { type: 'echo', source: bytes.length === foreignProbeLength(family) ? 'foreign' : 'own' }
   if (bytes[MAGIC.length] !== TYPES.claim) return undefined
   const addresses: Address[] = []
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -3,6 +3,7 @@
  * a pause of this process is not taken for the other's silence.
  */
 import type { Address } from '../../core/ip/index.ts'
+import type { ProbeSource } from './message.ts'
 
 export const TICK_MS = 250
 
@@ -14,8 +15,13 @@ const SILENT_TICKS = 5
  * because TCP repeats a segment after about 6 s, and then after 13 s.
  */
 const MAX_SILENT_TICKS = 44
-/** So many probes fail, while claims arrive, before the cause is taken to be a filter. */
-const MAX_UNANSWERED = 11
+/**
+ * A node that may be cut off itself counts a silence only up to here. When its link works again, the holder thus has
+ * 2 s to answer.
+ */
+const MAX_UNPROVEN_TICKS = MAX_SILENT_TICKS - 8
+/** So many probes with a foreign source are lost, while the others return, before the cause is taken to be a filter. */
+const MAX_LOST_PROBES = 11
 /** Finds a filter that was added or removed. */
 const RECHECK_TICKS = 240
 /** An address ends when it is missing in so many rounds of claims. A round may have many messages, and lose some. */
@@ -29,12 +35,13 @@ export class Peer {
   readonly #claims = new Map<bigint, number>()
   #round = 0
   #hasClaimed = false
-  #hasEchoed = false
-  #isFiltered = false
+  /** What the probes with a foreign source have shown. */
+  #path: 'new' | 'reachable' | 'filtered' = 'new'
+  #awaitsEcho = false
   #silentTicks = 0
   #ticksSinceClaim = 0
-  #ticksSinceProbe = RECHECK_TICKS
-  #unanswered = 0
+  #ticksSinceFilterCheck = RECHECK_TICKS
+  #lostProbes = 0
 
   constructor(address: Address) {
     this.address = address
@@ -44,11 +51,14 @@ export class Peer {
     return [...this.#claims.keys()]
   }
 
-  /** `filtered`: its claims arrive, but no echo. `dead`: neither does. */
+  /** `filtered`: only the probes with this node's own source return. `dead`: none does. */
   get state(): 'new' | 'reachable' | 'filtered' | 'dead' {
-    if (this.#silentTicks > MAX_SILENT_TICKS) return 'dead'
-    if (this.#isFiltered) return 'filtered'
-    return this.#hasEchoed ? 'reachable' : 'new'
+    return this.#silentTicks > MAX_SILENT_TICKS ? 'dead' : this.#path
+  }
+
+  /** Its claims are overdue, or its probes are not answered. */
+  get isSilent(): boolean {
+    return this.#silentTicks > SILENT_TICKS
   }
 
   /** Its process is stopped or replaced, or the whole node has failed. */
@@ -69,37 +79,44 @@ export class Peer {
     const before = this.#claims.size
     for (const address of addresses) this.#claims.set(address, this.#round)
     if (this.#claims.size > before) this.version++
-    // Probes that were lost together with the claims say nothing about a filter.
-    if (this.#silentTicks > SILENT_TICKS && this.state === 'reachable') this.#unanswered = Math.min(this.#unanswered, 1)
-    if (this.#unanswered > MAX_UNANSWERED && !this.#isFiltered) {
-      this.#isFiltered = true
-      this.version++
-    }
+    // A node that sends claims may still receive nothing. But after an outage in both directions, it gets time anew.
+    if (!this.#awaitsEcho || this.areClaimsOverdue) this.#silentTicks = 0
     this.#hasClaimed = true
     this.#ticksSinceClaim = 0
-    this.#silentTicks = 0
   }
 
-  /** The node's kernel answers, so it keeps its claims while its process is stopped or replaced. */
-  echoed(): void {
-    if (this.state !== 'reachable') this.version++
-    this.#hasEchoed = true
-    this.#isFiltered = false
-    this.#unanswered = 0
+  /**
+   * The node's kernel answers, so it keeps its claims while its process is stopped or replaced. Returns whether to send
+   * it a probe with a foreign source now.
+   */
+  echoed(source: ProbeSource): boolean {
+    this.#awaitsEcho = false
     this.#silentTicks = 0
-  }
-
-  /** Returns whether to send a probe now. */
-  tick(): boolean {
-    if (this.#hasClaimed) this.#endRound()
-    if (this.#silentTicks++ === MAX_SILENT_TICKS) this.version++
-    this.#ticksSinceClaim++
-    this.#ticksSinceProbe++
-    const isInDoubt = this.state !== 'filtered' && (this.#unanswered > 0 || this.#silentTicks >= SILENT_TICKS)
-    if (!isInDoubt && this.#ticksSinceProbe < RECHECK_TICKS) return false
-    this.#ticksSinceProbe = 0
-    this.#unanswered++
+    if (source === 'foreign') {
+      this.#lostProbes = 0
+      this.#endFilterCheck('reachable')
+    }
+    if (this.#ticksSinceFilterCheck < RECHECK_TICKS) return false
+    if (++this.#lostProbes > MAX_LOST_PROBES) this.#endFilterCheck('filtered')
     return true
+  }
+
+  /** `isLinkProven`: this node's own link is known to work. Returns whether to send a probe now. */
+  tick(isLinkProven: boolean): boolean {
+    if (this.#hasClaimed) this.#endRound()
+    const count = (ticks: number) => (isLinkProven ? ticks + 1 : Math.min(ticks + 1, MAX_UNPROVEN_TICKS))
+    this.#silentTicks = count(this.#silentTicks)
+    if (this.state === 'dead') this.version++
+    this.#ticksSinceClaim = count(this.#ticksSinceClaim)
+    this.#ticksSinceFilterCheck++
+    this.#awaitsEcho ||= this.#silentTicks >= SILENT_TICKS || this.#ticksSinceFilterCheck >= RECHECK_TICKS
+    return this.#awaitsEcho
+  }
+
+  #endFilterCheck(result: 'reachable' | 'filtered'): void {
+    if (this.#path !== result) this.version++
+    this.#path = result
+    this.#ticksSinceFilterCheck = 0
   }
 
   #endRound(): void {

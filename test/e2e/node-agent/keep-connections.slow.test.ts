@@ -10,6 +10,9 @@ import { failProxyCheck } from '../proxy-health.ts'
 /** Longer than a silent node counts as a holder. */
 const SILENCE_MS = 5000
 
+/** The other nodes give up a holder well within this time. */
+const OUTAGE_MS = 20_000
+
 /** kubelet waits this long after the third kill. */
 const BACK_OFF_MS = 40_000
 
@@ -50,6 +53,33 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await timeOfReset(t, first)
     await allAre('alive', second)
     assert.doesNotMatch(lab.logs('return-path-node3'), /sourceFilter/)
+  })
+
+  test('a node that returns from a long outage with its link up resets none of the others', async t => {
+    const { net, lab, first, second } = await afterTwoMoves(t)
+    for (const frames of ['iifname node3 drop', 'iifname node3 drop; oifname node3 drop']) {
+      await net.routeTo(2)
+      await net.sh(
+        'switch',
+        `nft 'table bridge outage { chain c { type filter hook forward priority 0; ${frames}; }; }'`,
+      )
+      await sleep(OUTAGE_MS)
+      await net.routeTo(3)
+      await net.sh('switch', 'nft delete table bridge outage')
+      await allAre('alive', first, second)
+    }
+    assert.doesNotMatch(lab.logs('return-path-node3'), /sourceFilter|no longer kept/)
+  })
+
+  test('a node that has no other to ask resets the connections of a dead one', async t => {
+    const net = await start(t)
+    await net.lab.keepConnections.start()
+    for (const node of [3, 4]) await net.endProcess(node, 'SIGTERM')
+    const open = await net.openThrough(t, 1)
+    await net.hasHop(2, 'first_hop', 1)
+    await net.sh('switch', 'ip link set node1 down')
+    await net.routeTo(2)
+    await timeOfReset(t, open)
   })
 
   test('they survive killed processes, and rules without a process do not make clients hang', async t => {

@@ -48,6 +48,10 @@ export class LinuxPassing implements PassingKernel {
     for (const table of this.#tables) table.changeHeld(add, remove)
   }
 
+  linksWithClients(): number[] {
+    return this.#tables.flatMap(table => table.linksWithClients())
+  }
+
   testOutput(neighbor: string): void {
     const signal = AbortSignal.timeout(OUTPUT_TEST_MS)
     connect({ host: neighbor, port: this.#port, localPort: this.#port, signal }).on('error', () => {})

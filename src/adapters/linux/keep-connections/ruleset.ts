@@ -3,7 +3,15 @@
  * and next hops change often, so the rules look them up in sets and maps, and need not be rewritten.
  */
 import { addressBytes, BITS, type Family, parseAddress } from '../../../core/ip/index.ts'
-import { ECHO_ADDRESS_OFFSET, headerOf, MAGIC, MAX_HOPS, type MessageType } from '../../../protocols/holders/index.ts'
+import {
+  ECHO_ADDRESS_OFFSET,
+  EVIDENCE_MS,
+  foreignProbeLength,
+  headerOf,
+  MAGIC,
+  MAX_HOPS,
+  type MessageType,
+} from '../../../protocols/holders/index.ts'
 import {
   accept,
   addressField,
@@ -47,8 +55,10 @@ const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority: -150 } 
 /** After the node's firewall (0). */
 const OUTPUT = { type: 'filter', number: HOOKS.output, priority: 150 } as const
 const EARLY_OUTPUT = { ...OUTPUT, priority: -350 } as const
+/** A set to which the rules add interfaces. */
+const SEEN_LINKS = { key: TYPES.interface, dynamicSize: 4096 } as const
 /** The sets for the results of `outputTestChains`. Their elements expire before the next test begins. */
-const OUTPUT_TESTS = { key: TYPES.interface, dynamicSize: 4096, timeoutMs: 3000 } as const
+const OUTPUT_TESTS = { ...SEEN_LINKS, timeoutMs: 3000 } as const
 
 const TCP = { fin: 0x01, syn: 0x02, rst: 0x04, ack: 0x10 } as const
 /** RFC 1191 section 4, RFC 4443 section 3.2 */
@@ -76,6 +86,7 @@ export function setsOf(family: Family): NftSet[] {
     // No rule uses these copies. Without them, 0.3.0 would reset the passed connections after a rollback. They declare
     // the interface's index as a mark, which `nft` saves as a number.
     ...['first_hop', 'next_hop'].map(name => ({ name, key: concatenation(TYPES.mark, address), value: address })),
+    { name: 'with_clients', ...SEEN_LINKS, timeoutMs: EVIDENCE_MS },
     { name: 'output_tested', ...OUTPUT_TESTS },
     { name: 'output_open', ...OUTPUT_TESTS },
     leaseSet(LEASE_MS),
@@ -86,13 +97,15 @@ export function chainsOf(family: Family, port: number, resetsUnknown = true): Ch
   const toPort = nft.toPort('udp', port)
   const isProbe = [hasType('echo'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL)]
   const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
+  const udpLength = Uint8Array.of(0, nft.UDP_HEADER + foreignProbeLength(family))
+  const isForeignProbe = [toPort, ...isProbe, nft.field(nft.transport(4, 2), '==', udpLength)]
   const prerouting = [
     [toPort, beginsWith(Uint8Array.from(MAGIC)), goto('message')],
     [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links'), goto('service')],
   ]
   return [
     { name: 'prerouting', hook: PREROUTING, rules: prerouting },
-    { name: 'output', hook: OUTPUT, rules: [[toPort, ...isProbe, nft.setAddress(family, 'saddr', probeSource)]] },
+    { name: 'output', hook: OUTPUT, rules: [[...isForeignProbe, nft.setAddress(family, 'saddr', probeSource)]] },
     { name: 'message', rules: messageRules(family, isProbe) },
     ...passingChains(family, resetsUnknown),
     ...outputTestChains(family, port, probeSource),
@@ -146,6 +159,7 @@ function passingChains(family: Family, resetsUnknown: boolean): Chain[] {
   const service = [
     // Records that this node has a connection to the address. The node agent tells the other nodes.
     [nft.state('established'), nft.protocol('tcp'), nft.translated, nft.store('add', byName('held'), key), accept],
+    [nft.state('new'), nft.store('update', 'with_clients', nft.KEYS.interface)],
     // Conntrack calls an ACK of an unknown connection `new`. An `invalid` ACK belongs to a known connection, and is
     // only outside its window.
     [nft.state('new'), nft.tcpFlags(TCP.syn | TCP.ack, '==', TCP.ack), goto('unknown')],

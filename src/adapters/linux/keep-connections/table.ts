@@ -68,9 +68,12 @@ export class PassingTable {
   }
 
   outputTests(): OutputTest[] {
-    const indexes = (set: string) => decodeInterfaces(this.#elementsOf(set)).map(({ index }) => index)
-    const open = indexes('output_open') // first, because its elements expire last
-    return indexes('output_tested').map(index => ({ index, family: this.#family, isOpen: open.includes(index) }))
+    const open = this.#linksIn('output_open') // first, because its elements expire last
+    return this.#linksIn('output_tested').map(index => ({ index, family: this.#family, isOpen: open.includes(index) }))
+  }
+
+  linksWithClients(): number[] {
+    return this.#linksIn('with_clients')
   }
 
   held(): LinkAddress[] {
@@ -110,6 +113,10 @@ export class PassingTable {
   #readHeld(): readonly InterfaceElement[] {
     this.#held = readInterfaceSet(this.#table, 'held') ?? this.#held
     return this.#held
+  }
+
+  #linksIn(set: string): number[] {
+    return decodeInterfaces(this.#elementsOf(set)).map(({ index }) => index)
   }
 
   #elementsOf(set: string): Element[] {

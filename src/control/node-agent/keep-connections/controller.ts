@@ -81,7 +81,7 @@ export class KeepConnections implements Task {
     this.#options = options
     this.#dataPlane = options.dataPlane.current()
     this.#alarm = new Alarm(clock, () => this.#poll())
-    this.#links = new Links({ socket, port, isService: ({ value }) => this.#addresses.has(value) })
+    this.#links = new Links({ socket, port, kernel, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
     this.#silentHolders = new SilentHolders(options)
     this.#firewall = new FirewallCheck(kernel)

@@ -10,13 +10,21 @@ import {
   prefixRange,
   sameAddress,
 } from '../../../core/ip/index.ts'
-import type { Datagram, DatagramSocket, InterfaceAddress, LinkAddress, NetworkInterface } from '../../../ports/index.ts'
+import type {
+  Datagram,
+  DatagramSocket,
+  InterfaceAddress,
+  LinkAddress,
+  NetworkInterface,
+  PassingKernel,
+} from '../../../ports/index.ts'
 import { decodeMessage, HolderLink } from '../../../protocols/holders/index.ts'
 
 export interface LinksOptions {
   readonly socket: DatagramSocket
   readonly port: number
   readonly isService: (address: Address) => boolean
+  readonly kernel: Pick<PassingKernel, 'linksWithClients'>
 }
 
 export interface Link {
@@ -66,7 +74,7 @@ export class Links {
   }
 
   #linkOf(device: NetworkInterface, { address: own, length }: InterfaceAddress): Link {
-    const { socket, port, isService } = this.#options
+    const { socket, port, isService, kernel } = this.#options
     const { index, name } = device
     const known = this.all.find(link => link.device.index === index && sameAddress(link.own, own))
     if (known?.device.name === name) return { ...known, device }
@@ -74,6 +82,7 @@ export class Links {
     const textOf = (to: Address | undefined) =>
       own.family === 'ipv4' ? formatAddress(to ?? broadcast) : `${to ? formatAddress(to) : ALL_NODES}%${name}`
     const send = (message: Uint8Array, to?: Address) => socket.send(message, textOf(to), port)
-    return { device, own, textOf, holders: new HolderLink({ index, own, isService, send }) }
+    const hasClients = () => kernel.linksWithClients().includes(index)
+    return { device, own, textOf, holders: new HolderLink({ index, own, isService, hasClients, send }) }
   }
 }
