@@ -25,6 +25,8 @@ export interface DirectEvidence extends SpeakerStatus {
   readonly state: SpeakerLiveness
   /** The live nodes whose heartbeats this peer misses. Empty unless they are so many that the peer is at fault. */
   readonly doesNotHear: readonly string[]
+  /** Its last packet said that the heartbeats of this node do not arrive there. */
+  readonly missesThisNode?: true
   /**
    * Monotonic milliseconds of the last packet, or since when one is expected. May be outdated while the node is alive.
    */

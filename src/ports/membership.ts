@@ -108,6 +108,8 @@ export interface PeerFacts {
   /** How many other speakers it reaches, and how many it misses. */
   readonly reached: number
   readonly missed: number
+  /** It hears other speakers, and each of them says that it does not hear this one. A change causes no event. */
+  readonly isUnheard: boolean
   /** It reaches exactly one other speaker. */
   readonly isPair: boolean
   readonly isAnotherActive: boolean

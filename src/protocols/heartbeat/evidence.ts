@@ -17,7 +17,7 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
   for (const peer of peers.values())
     if (peer.state === 'left') for (const node of missingWhenItLeft(peer, peers)) append(confirmedBy, node, peer.node)
   const evidence = new Map<string, DirectEvidence>()
-  for (const [node, { state, joining, held, heardMs, interfaces, report, isOverdue }] of peers) {
+  for (const [node, { state, joining, held, heardMs, interfaces, report, isOverdue, missing }] of peers) {
     evidence.set(node, {
       state,
       joining,
@@ -26,6 +26,7 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
       ...(report && { report }),
       ...(held && { held }),
       ...(isOverdue && { isOverdue }),
+      ...(missing.includes(self) && { missesThisNode: true }),
       doesNotHear: unheard.get(node) ?? [],
       confirmedBy: confirmedBy.get(node) ?? [],
     })

@@ -20,6 +20,7 @@ import type { Lifecycle, PauseDetector } from '../lifecycle/index.ts'
 import { ClientTracker, ElectionEvents } from './clients/index.ts'
 import { ConflictWatch } from './conflicts.ts'
 import type { LinkOptions } from './local-links.ts'
+import { PendingGratuitous } from './pending-gratuitous.ts'
 import { Layer2Protocol } from './protocol.ts'
 import { Reclaims } from './reclaims.ts'
 import { ShortOutages } from './short-outages.ts'
@@ -56,8 +57,15 @@ export interface Layer2Side {
 
 export function composeLayer2(options: Layer2SideOptions): Layer2Side {
   const { responder, membership, quietMs, keepsConnections, repliesWithPreviousMac } = options
+  const gratuitous = new PendingGratuitous(responder, membership)
   const clients: ClientTracker = new ClientTracker({
     ...options,
+    responder: {
+      onClaim: listener => responder.onClaim(listener),
+      onPreviousOwnerLost: listener => responder.onPreviousOwnerLost(listener),
+      reannounce: address => gratuitous.reannounce(address),
+      repeat: addresses => gratuitous.repeat(addresses),
+    },
     announcedServices: () => layer2.announcedServices(),
     addressesOf: service => layer2.addressesOf(service),
     // A move breaks no connections that are kept, so a node that returns then announces its addresses at once.
@@ -69,6 +77,7 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
   const layer2 = new Layer2Protocol({
     ...parts,
     yielding,
+    gratuitous,
     elections: new ElectionEvents({ ...parts, macsOf }),
     reclaims: new Reclaims(parts),
     unanswered: new UnansweredAddresses(parts),

@@ -3,7 +3,13 @@ import { beforeEach, test } from 'node:test'
 import { services } from '../../../api/kubernetes/index.ts'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import type { FakeRecorder } from '../../../testing/kubernetes/fake-kube.ts'
-import { type FakeClaims, FakeLifecycle, type FakeWatches } from '../../../testing/speaker/fake-speaker.ts'
+import {
+  anInterface,
+  type FakeClaims,
+  type FakeInterfaces,
+  FakeLifecycle,
+  type FakeWatches,
+} from '../../../testing/speaker/fake-speaker.ts'
 import { startLayer2 } from '../../../testing/speaker/layer2-setup.ts'
 import type { FakeClock } from '../../../testing/system/fake-clock.ts'
 import type { FakeLog } from '../../../testing/system/fake-log.ts'
@@ -27,6 +33,7 @@ let metrics: FakeMetrics
 let log: FakeLog
 let watches: FakeWatches
 let lifecycle: FakeLifecycle
+let interfaces: FakeInterfaces
 let stop: () => void
 /** How often all speakers were asked to announce again. */
 let requests: number
@@ -41,7 +48,7 @@ beforeEach(() => {
     lifecycle.announceAgain.notify()
   }
   const setup = startLayer2({ lifecycle })
-  ;({ clock, responder: claims, layer2, recorder, metrics, log, watches, stop } = setup)
+  ;({ clock, responder: claims, layer2, recorder, metrics, log, watches, interfaces, stop } = setup)
   for (const name of ['web', 'dns']) setup.kube.put(services, { metadata: { name, namespace: 'default' } })
 })
 
@@ -152,6 +159,22 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
   assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
   assert.deepEqual(claims.reannounced, [VIP])
 })
+
+for (const [isCutOff, name, defended] of [
+  [true, 'eth1', []],
+  [true, 'eth0', [VIP]],
+  [false, 'eth1', [VIP]],
+] as const)
+  test(`a node ${isCutOff ? 'that is cut off' : 'among others'} hears a speaker on ${name}, with clients on eth0`, () => {
+    const addresses = [{ address: parseAddress('192.168.1.2')!, length: 24 }]
+    interfaces.set(anInterface('eth0', { addresses }), anInterface('eth1', { index: 2 }))
+    lifecycle.set({ isCutOff })
+    announce('default/web', VIP)
+    clock.advance(TAKEOVER_MS)
+    claims.receive({ ip: VIP, mac: SPEAKER, interface: name, count: 1 })
+    clock.advance(TAKEOVER_MS)
+    assert.deepEqual(claims.reannounced, defended)
+  })
 
 test('a speaker whose watches are behind answers the claim of another as soon as they have caught up', () => {
   announce('default/web', VIP)

@@ -1,6 +1,6 @@
 import { type ServiceResource, services as serviceType } from '../../../api/kubernetes/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
-import { formatAddress } from '../../../core/ip/index.ts'
+import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import {
   type AddressClaim,
   type AddressClaims,
@@ -9,6 +9,7 @@ import {
   type EventRecorder,
   eventTarget,
   type Informer,
+  type Interfaces,
   LAYER2_METRICS,
   type Logger,
   type Members,
@@ -20,6 +21,7 @@ import {
 } from '../../../ports/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 import { type ClientTracker, DURATIONS } from './clients/index.ts'
+import { facesClients } from './local-links.ts'
 import type { Layer2Protocol } from './protocol.ts'
 
 export interface ConflictWatchOptions {
@@ -29,7 +31,8 @@ export interface ConflictWatchOptions {
   readonly clients: Pick<ClientTracker, 'send' | 'expectsClaim'>
   /** Tells whether a MAC belongs to another speaker. */
   readonly membership: SpeakerLookup & Members
-  readonly lifecycle: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain' | 'send'>
+  readonly interfaces: Pick<Interfaces, 'current'>
   readonly watches: Pick<Watches, 'isBehind'>
   readonly services: Informer<ServiceResource>
   readonly recorder: EventRecorder
@@ -171,9 +174,21 @@ export class ConflictWatch implements Task {
     return links.some(names => names === 'all' || names?.includes(name))
   }
 
+  /**
+   * This node has lost the other speakers, and hears one of them on another network than that of the clients. So that
+   * speaker lives, and this node's link to the clients may be broken. Defending the address would draw them into it.
+   */
+  #showsOwnFault({ ip, mac, interface: name }: AddressClaim): boolean {
+    const { lifecycle, membership, interfaces } = this.#options
+    const { isCutOff, isolation } = lifecycle.conduct
+    if (!(isCutOff || isolation.fromPeers) || membership.speakerOf?.(mac) === undefined) return false
+    return !facesClients(interfaces, name, parseAddress(ip)!)
+  }
+
   #receive(claim: AddressClaim): void {
     const heldMs = this.#heldMs(claim.ip)
     if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
+    if (this.#showsOwnFault(claim)) return
     const { clients, clock } = this.#options
     if (!this.#mayBeSpeaker(claim)) clients.send(this.#servicesOf(claim.ip), { kind: 'host claimed', mac: claim.mac })
     const key = `${claim.ip} ${claim.mac}`

@@ -1,6 +1,6 @@
 /** The interfaces of this node on which layer 2 can answer. */
 import type { LocalInterface } from '../../../core/announcement/index.ts'
-import { hasSubnet, isLinkLocal, type Mac } from '../../../core/ip/index.ts'
+import { type Address, hasSubnet, isInSubnet, isLinkLocal, type Mac } from '../../../core/ip/index.ts'
 import type { Interfaces, NetworkInterface } from '../../../ports/index.ts'
 import { arpIneligible } from '../../../protocols/ethernet/index.ts'
 
@@ -25,11 +25,20 @@ export function localInterfaces({ interfaces, excludes }: LinkOptions): LocalInt
  */
 export function uplinkMacs({ interfaces, excludes }: LinkOptions, named: readonly string[]): Mac[] {
   const answering = interfaces.current().filter(link => arpIneligible(link, excludes) === undefined)
-  const isInSubnet = ({ addresses }: NetworkInterface) => addresses.some(hasSubnet)
+  const hasAnySubnet = ({ addresses }: NetworkInterface) => addresses.some(hasSubnet)
   const hasAddress = ({ addresses }: NetworkInterface) => addresses.some(({ address }) => !isLinkLocal(address))
-  const isUplink = answering.some(isInSubnet) ? isInSubnet : hasAddress
+  const isUplink = answering.some(hasAnySubnet) ? hasAnySubnet : hasAddress
   const uplinks = answering.filter(link => named.includes(link.name) || isUplink(link))
   return [...new Set(uplinks.flatMap(({ mac }) => mac ?? []))]
+}
+
+/**
+ * Whether clients of the address are on the link with this name. Speakers announce on all their links, and one that is
+ * heard only on a management network may reach no client.
+ */
+export function facesClients(interfaces: Pick<Interfaces, 'current'>, name: string, address: Address): boolean {
+  const inSubnet = interfaces.current().filter(link => isInSubnet(address, link))
+  return inSubnet.length === 0 || inSubnet.some(link => link.name === name)
 }
 
 /** Whether the responder answers on the interface, and it can carry packets now. */

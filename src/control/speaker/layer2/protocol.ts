@@ -21,6 +21,7 @@ import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '.
 import type { Lifecycle } from '../lifecycle/index.ts'
 import { type ClientTracker, type ElectionEvents, isBecauseOf, isStaying, previousOwnersOf } from './clients/index.ts'
 import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
+import type { PendingGratuitous } from './pending-gratuitous.ts'
 import type { Reclaims } from './reclaims.ts'
 import { answers, roleOf } from './role.ts'
 import type { ShortOutages } from './short-outages.ts'
@@ -35,6 +36,7 @@ export interface Layer2Options extends LinkOptions {
   readonly clients: ClientTracker
   readonly elections: ElectionEvents
   readonly reclaims: Reclaims
+  readonly gratuitous: PendingGratuitous
   /** Leaves addresses to other speakers while this one may decide on stale information. */
   readonly yielding: Yielding
   /** Pauses links after a network fault. */
@@ -62,6 +64,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   #pausedAfterPass: ReadonlySet<string> = new Set()
   /** As in the last election. */
   #nodes: ClusterState['nodes'] = new Map()
+  /** The members for which all Services were last decided. */
+  #members: ClusterState['members']
   #dirty = false
   #released: Promise<void> | undefined
 
@@ -81,6 +85,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 
   finish(state: ClusterState): void {
+    this.#members = state.members
     this.#pause(this.#pausedAfterPass)
     this.#options.reclaims.finish(state)
     this.#options.shortOutages?.follow(state)
@@ -182,6 +187,7 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   async commit(): Promise<void> {
     if (this.#dirty) await this.#updateResponder()
+    this.#options.gratuitous.tableUpdated(this.#members)
     this.#options.clients.report.flush()
   }
 

@@ -1,5 +1,5 @@
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
-import { type Address, formatAddress, isInSubnet, type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, type Mac, parseAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reasons/reason.ts'
 import type {
   AddressClaim,
@@ -16,6 +16,7 @@ import type {
   Watches,
 } from '../../../ports/index.ts'
 import { DURATIONS, type Lifecycle, yieldsTo } from '../lifecycle/index.ts'
+import { facesClients } from './local-links.ts'
 
 export interface YieldingOptions {
   readonly node: string
@@ -105,10 +106,10 @@ export class Yielding implements Task {
   }
 
   #remember({ ip, mac, interface: name }: AddressClaim): void {
-    const { node, clock, lifecycle } = this.#options
+    const { node, clock, lifecycle, interfaces } = this.#options
     const claimant = this.#speakerOf(mac)
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
-    if (!this.#facesClients(name, parseAddress(ip)!)) return
+    if (!facesClients(interfaces, name, parseAddress(ip)!)) return
     const nowMs = clock.monotonic()
     this.#contested.set(ip, {
       interface: name,
@@ -119,15 +120,6 @@ export class Yielding implements Task {
       incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
-  }
-
-  /**
-   * Whether clients of the address are on this link. Speakers announce on all their links, and one that is heard only
-   * on a management network may reach no client.
-   */
-  #facesClients(name: string, address: Address): boolean {
-    const inSubnet = this.#options.interfaces.current().filter(link => isInSubnet(address, link))
-    return inSubnet.length === 0 || inSubnet.some(link => link.name === name)
   }
 
   #tick(): void {

@@ -20,7 +20,10 @@ export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'rec
   readonly isBehind: boolean
   /** It has lacked the API server for long while most others had it, so they are preferred. */
   readonly isOutdated: boolean
-  /** It may take addresses that nobody answers for: its watches are behind, and it is otherwise healthy. */
+  /**
+   * It may take addresses that nobody answers for: its watches are behind, and it is otherwise healthy. A node that the
+   * others do not hear gets no answer for any address, so their silence tells it nothing.
+   */
   readonly mayTakeUnanswered: boolean
   /**
    * Whether the others agree with it about its addresses. `sure`: it reaches most of them, and its watches are current.
@@ -72,7 +75,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
     awaitsRelease: state.releaseUntilMs !== undefined,
     isBehind,
     isOutdated: state.freshness.isOutdated,
-    mayTakeUnanswered: isBehind && (name === 'Active' || name === 'Isolated(API)'),
+    mayTakeUnanswered: isBehind && !facts.isUnheard && (name === 'Active' || name === 'Isolated(API)'),
     certainty: certaintyOf(state, name),
     pausedLinks: [...state.paused.keys()],
     heldRoutes: heldRoutesOf(state, facts),

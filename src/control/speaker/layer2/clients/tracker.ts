@@ -25,7 +25,9 @@ import { type Clients, type Event, HERE, isStaying, type Moving } from './state.
 import { isBecauseOf, previousOwnersOf, step } from './step.ts'
 
 export interface TrackerOptions extends RepetitionOptions, ReportOptions {
-  readonly responder: AddressClaims & GratuitousRepetitions & Pick<Layer2Responder, 'onPreviousOwnerLost'>
+  readonly responder: Pick<AddressClaims, 'onClaim' | 'reannounce'> &
+    GratuitousRepetitions &
+    Pick<Layer2Responder, 'onPreviousOwnerLost'>
   readonly membership: Members & FailureDetector & SpeakerLookup & ApiIsolation
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'onAnnounceAgain'>
   readonly pauses: PauseDetector
