@@ -2268,8 +2268,8 @@ spec:
                   type: object
                 type: array
               endpointRemovalDelay:
-                description: 'fastEndpointRemoval marks no Pod of a node that is back
-                  within this time. Empty: 4s with high availability, and otherwise
+                description: 'A node that is back within this time keeps its endpoints
+                  and its UDP flows. Empty: 4s with high availability, and otherwise
                   0s.'
                 pattern: ^([0-9]{1,6}(ms|s))?$
                 type: string

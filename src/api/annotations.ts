@@ -355,7 +355,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     name: 'endpoint-removal-delay-ms',
     on: 'ConfigurationState',
     value: 'a number',
-    help: 'The controller asks the speakers not to report a node that is back within this time.',
+    help: 'A node that is back within this time keeps its endpoints and its UDP flows.',
     guide: 'concepts/node-failure.md#the-node-only-pauses',
   },
   {

@@ -31,8 +31,12 @@ export const POD_CERTIFICATE_PREFIX = 'certificate-sha256.metallb.io/'
 /** Annotation of the controller's object: `true` asks the speakers to report unreachable nodes. */
 export const FAST_ENDPOINT_REMOVAL_ANNOTATION = 'metallb.io/fast-endpoint-removal'
 
-/** Annotation of the controller's object: speakers do not report a node that is back within so many milliseconds. */
+/** Annotation of the controller's object: a node that is back within so many milliseconds has only paused. */
 export const ENDPOINT_REMOVAL_DELAY_ANNOTATION = 'metallb.io/endpoint-removal-delay-ms'
+
+export function removalDelayMsOf({ metadata }: ConfigurationStateResource): number {
+  return Number(metadata.annotations?.[ENDPOINT_REMOVAL_DELAY_ANNOTATION]) || 0
+}
 
 /** Annotation of a speaker's object: the nodes from which it gets no heartbeat and no answer. */
 export const UNREACHABLE_NODES_ANNOTATION = 'metallb.io/unreachable-nodes'

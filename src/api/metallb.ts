@@ -121,7 +121,7 @@ const spec = record(
     ),
     fastEndpointRemoval: flag('Mark the Pods behind load balancers as not ready as soon as their node is dead.'),
     endpointRemovalDelay: text(
-      'fastEndpointRemoval marks no Pod of a node that is back within this time. ' +
+      'A node that is back within this time keeps its endpoints and its UDP flows. ' +
         'Empty: 4s with high availability, and otherwise 0s.',
       { pattern: '^([0-9]{1,6}(ms|s))?$' },
     ),

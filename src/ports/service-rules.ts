@@ -28,8 +28,11 @@ export interface AvoidanceKernel {
   install(detours: readonly Detour[]): void
   /** The rules end if this is not called for 10 s. */
   renewLease(): void
-  /** Deletes the conntrack entries of UDP flows and of unanswered SYNs that lead to the dead backends. */
-  releaseFlows(detours: readonly Detour[]): Promise<void>
+  /**
+   * Deletes conntrack entries that lead to dead backends: those without a reply for the first detours, and those of
+   * all UDP flows for the second.
+   */
+  releaseFlows(unanswered: readonly Detour[], udp: readonly Detour[]): Promise<void>
   remove(): void
 }
 

@@ -42,7 +42,7 @@ export const controllerFlags = {
   'endpoint-removal-delay': {
     type: 'string',
     default: '0s',
-    help: '--fast-endpoint-removal marks no Pod of a node that is back within this time; high availability sets 4s',
+    help: 'a node that is back within this time keeps its endpoints and its UDP flows; high availability sets 4s',
   },
   'remove-backend-endpoints': {
     type: 'bool',

@@ -15,7 +15,6 @@ export function withHighAvailability(spec: MetalLBSpec): MetalLBSpec {
 
 /** Undefined for the controller's default. A resource may also turn on the options for the node agent one by one. */
 export function removalDelayOf(spec: MetalLBSpec): string | undefined {
-  if (!spec.fastEndpointRemoval) return undefined
   const isHighlyAvailable = spec.highAvailability || (spec.keepConnections && spec.avoidDeadNodes)
   return spec.endpointRemovalDelay || (isHighlyAvailable ? '4s' : undefined)
 }

@@ -142,6 +142,11 @@ const DELAYS: Record<string, [spec: MetalLBSpec, values: Values, delays: string[
     { highAvailability: true, controller: { flags: { 'endpoint-removal-delay': '0s' } } },
     ['0s'],
   ],
+  'high availability without it, for the UDP flows': [
+    { highAvailability: true, fastEndpointRemoval: false },
+    { highAvailability: true, fastEndpointRemoval: { enabled: false } },
+    ['4s'],
+  ],
   'fast endpoint removal alone': [{ fastEndpointRemoval: true }, { fastEndpointRemoval: ON }, []],
 }
 for (const [name, [spec, values, expected]] of Object.entries(DELAYS))

@@ -145,8 +145,10 @@ describe("the node agent's rules for Services", {
       kernel.test()
       const slices = kube.informer(endpointSlices)
       new AvoidDeadNodes({ ...options, kernel, socket, port: NOTICE_PORT, watches: {}, slices }).start()
-      const tell = (dead: string[], port = NOTICE_PORT) =>
-        deliver({ data: encodeNotice(new Map(dead.map(name => [name, 'unreachable']))), from: '127.0.0.1', port })
+      const tell = (dead: string[], { port = NOTICE_PORT, mayBePaused = false } = {}) => {
+        const data = encodeNotice(new Map(dead.map(name => [name, { code: 'unreachable', mayBePaused }])))
+        deliver({ data, from: '127.0.0.1', port })
+      }
       return { tell, problems: options.problems }
     }
 
@@ -191,6 +193,22 @@ describe("the node agent's rules for Services", {
       await waitFor(async () => (await fetch()) === 0, 'an answer')
     })
 
+    test('an answered UDP flow keeps its Pod until a pause is ruled out, and any other leaves it at once', async () => {
+      const addFlow = (port: number, status: string) =>
+        node.sh(`conntrack -I -p udp -t 100 -s 192.0.2.99 --sport ${port} -d ${SERVICE.ipv4} --dport 80 \\
+          --dst-nat ${DEAD.ipv4}:8080 ${status}`)
+      const flows = () => node.sh('conntrack -L -p udp -s 192.0.2.99').match(/(?<=sport=)400\d/g) ?? []
+      proxyTo(DEAD)
+      addFlow(4001, '-u SEEN_REPLY')
+      addFlow(4002, '')
+      const { tell } = start()
+      tell(['n2'], { mayBePaused: true })
+      await waitFor(() => !flows().includes('4002'), 'the unanswered flow to be released')
+      assert.deepEqual(flows(), ['4001'])
+      tell(['n2'])
+      await waitFor(() => flows().length === 0, 'the answered flow to be released')
+    })
+
     test('the rules stop working without the process', async () => {
       proxyTo(DEAD)
       start().tell(['n2'])
@@ -201,7 +219,7 @@ describe("the node agent's rules for Services", {
 
     test('a verdict counts only from the speaker, and only while that repeats it', async () => {
       const { tell, problems } = start()
-      tell(['n2'], NOTICE_PORT + 1)
+      tell(['n2'], { port: NOTICE_PORT + 1 })
       assert.equal(hasRules(), false)
       tell(['n2'])
       assert.equal(hasRules(), true)

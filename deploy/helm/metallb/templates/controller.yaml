@@ -67,9 +67,9 @@ spec:
             {{- if include "metallb.protection" (list $ "fastEndpointRemoval.backends") }}
             - --remove-backend-endpoints=true
             {{- end }}
+            {{- end }}
             {{- if and (include "metallb.highAvailability" $) (not (hasKey (.flags | default dict) "endpoint-removal-delay")) }}
             - --endpoint-removal-delay=4s
-            {{- end }}
             {{- end }}
           env:
             - { name: METALLB_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

@@ -44,19 +44,24 @@ export class LinuxAvoidance implements AvoidanceKernel {
     }
   }
 
-  releaseFlows(detours: readonly Detour[]): Promise<void> {
-    const pairOf = (service: Address, pod: Address) => `${service.value} ${pod.value}`
-    const pairs = new Set(detours.flatMap(({ address, dead }) => dead.map(pod => pairOf(address, pod.address))))
-    return deleteConnections(
-      entry =>
-        entry.isTranslated &&
-        (!entry.isAnswered || entry.protocol === PROTOCOLS.udp) &&
-        pairs.has(pairOf(entry.destination, entry.target)),
-    )
+  releaseFlows(unanswered: readonly Detour[], udp: readonly Detour[]): Promise<void> {
+    const unansweredPairs = pairsOf(unanswered)
+    const udpPairs = pairsOf(udp)
+    return deleteConnections(({ isTranslated, isAnswered, protocol, destination, target }) => {
+      if (!isTranslated) return false
+      const pair = pairOf(destination, target)
+      return isAnswered ? protocol === PROTOCOLS.udp && udpPairs.has(pair) : unansweredPairs.has(pair)
+    })
   }
 
   remove(): void {
     this.#installed.clear()
     for (const table of this.#tables) table.remove()
   }
+}
+
+const pairOf = (service: Address, pod: Address): string => `${service.value} ${pod.value}`
+
+function pairsOf(detours: readonly Detour[]): Set<string> {
+  return new Set(detours.flatMap(({ address, dead }) => dead.map(pod => pairOf(address, pod.address))))
 }

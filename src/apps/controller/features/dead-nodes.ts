@@ -37,7 +37,7 @@ export function deadNodes(context: ControllerContext): ControllerFeature {
   const isEnabled = flags['fast-endpoint-removal']
   annotations.set(FAST_ENDPOINT_REMOVAL_ANNOTATION, isEnabled ? 'true' : undefined)
   const delayMs = readDuration(flags, 'endpoint-removal-delay')
-  annotations.set(ENDPOINT_REMOVAL_DELAY_ANNOTATION, isEnabled ? String(delayMs) : undefined)
+  annotations.set(ENDPOINT_REMOVAL_DELAY_ANNOTATION, isEnabled || delayMs > 0 ? String(delayMs) : undefined)
   if (!isEnabled) return {}
   const remover = new EndpointRemover({
     kube: kube.within(REQUEST_MS),

@@ -23,6 +23,7 @@ export function agentNotices({
     port,
     membership,
     nodes: caches.nodes,
+    controllerState: caches.controllerState,
     verdicts,
     clock,
     log,

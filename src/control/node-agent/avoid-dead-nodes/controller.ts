@@ -1,9 +1,9 @@
 /**
  * Keeps new connections away from the Pods of the nodes that this node's speaker finds dead.
  *
- * This needs neither a majority nor the API server, and there are no rules while all nodes live. UDP flows get another
- * Pod. Open TCP connections are not touched, so none breaks if a living node is taken for dead. Cluster IPs, nodePorts
- * and SCTP are not covered.
+ * This needs neither a majority nor the API server, and there are no rules while all nodes live. Open TCP connections
+ * are not touched, so none breaks if a living node is taken for dead. A UDP flow that gets another Pod never returns,
+ * so an answered one waits until a pause of the node is ruled out. Cluster IPs, nodePorts and SCTP are not covered.
  */
 import type { EndpointSliceResource } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
@@ -20,11 +20,11 @@ import {
   type Watches,
 } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
-import { decodeNotice, NOTICE } from '../../shared/node-verdict/index.ts'
+import { decodeNotice, type Failure, NOTICE } from '../../shared/node-verdict/index.ts'
 import type { FeatureOptions } from '../feature.ts'
 import { type DataPlaneProblem, dataPlaneProblem } from '../problems.ts'
 import { RuleWriter } from '../rule-writer.ts'
-import { planDetours } from './detours.ts'
+import { type DetourPlan, planDetours } from './detours.ts'
 import { ZONE_LABEL } from './topology.ts'
 
 export interface AvoidDeadNodesOptions extends FeatureOptions {
@@ -51,7 +51,7 @@ export class AvoidDeadNodes implements Task {
   readonly #writer: RuleWriter
   readonly #expiry: Alarm
   readonly #warnings = new LastingProblems()
-  #dead: ReadonlyMap<string, string> = new Map()
+  #dead: ReadonlyMap<string, Failure> = new Map()
   /** Flows are still bound to the Pods of a node that has just died. */
   #hasBoundFlows = false
   #noticeMs: number
@@ -100,18 +100,20 @@ export class AvoidDeadNodes implements Task {
     kernel.renewLease()
   }
 
-  #setDead(dead: ReadonlyMap<string, string>): void {
+  #setDead(dead: ReadonlyMap<string, Failure>): void {
     const { log, clock, watches } = this.#options
     const died = [...dead].filter(([node]) => !this.#dead.has(node))
     const returned = [...this.#dead.keys()].filter(node => !dead.has(node))
-    if (died.length + returned.length === 0) return
+    const isPauseRuledOut = [...dead].some(([node, now]) => !now.mayBePaused && this.#dead.get(node)?.mayBePaused)
+    if (died.length + returned.length === 0 && !isPauseRuledOut) return
     if (this.#dead.size === 0) this.#diedMs = clock.monotonic()
     this.#dead = dead
-    this.#hasBoundFlows ||= died.length > 0
+    this.#hasBoundFlows ||= died.length > 0 || isPauseRuledOut
     this.#writer.writeNow()
     if (died.length > 0) watches.testConnection?.()
     if (this.#whyOff() !== undefined) return
-    for (const [node, reason] of died) log.warn({ op, node, reason, msg: "new connections avoid the node's Pods" })
+    for (const [node, { code: reason }] of died)
+      log.warn({ op, node, reason, msg: "new connections avoid the node's Pods" })
     for (const node of returned) log.info({ op, node, msg: "kube-proxy decides about the node's Pods again" })
   }
 
@@ -123,7 +125,7 @@ export class AvoidDeadNodes implements Task {
     const avoided = off === undefined ? this.#dead.size : 0
     metrics.gauge(AVOID_DEAD_NODES_METRICS.nodes).set(avoided)
     try {
-      const detours = avoided === 0 ? [] : this.#plan()
+      const detours = avoided === 0 ? [] : this.#detours()
       kernel.install(detours)
       if (this.#hasBoundFlows && detours.length > 0) this.#releaseFlows(detours)
       problems.update(off === undefined ? [] : [off])
@@ -132,24 +134,33 @@ export class AvoidDeadNodes implements Task {
     }
   }
 
-  #plan(): readonly Detour[] {
-    const { services, slices, nodes, node, lbClass, log } = this.#options
-    const { detours, warnings } = planDetours({
+  #detours(): readonly Detour[] {
+    const { node, log } = this.#options
+    const { detours, warnings } = this.#plan([...this.#dead.keys()])
+    for (const msg of this.#warnings.update(node, warnings)) log.warn({ op, reason: 'overBudget', msg })
+    return detours
+  }
+
+  #plan(deadNodes: readonly string[]): DetourPlan {
+    const { services, slices, nodes, node, lbClass } = this.#options
+    return planDetours({
       services: services.list(),
       slices: slices.list(),
-      deadNodes: new Set(this.#dead.keys()),
+      deadNodes: new Set(deadNodes),
       location: { node, zone: nodes.get({ name: node })?.metadata.labels?.[ZONE_LABEL] },
       lbClass,
       isStale: this.#diedMs - this.#currentMs > STALE_MS,
     })
-    for (const msg of this.#warnings.update(node, warnings)) log.warn({ op, reason: 'overBudget', msg })
-    return detours
   }
 
   #releaseFlows(detours: readonly Detour[]): void {
     const { kernel, log } = this.#options
     this.#hasBoundFlows = false
-    kernel.releaseFlows(detours).catch(error => log.warn({ op, error, msg: 'UDP flows stay with the dead Pods' }))
+    const gone = [...this.#dead].filter(([, { mayBePaused }]) => !mayBePaused).map(([node]) => node)
+    const ofGone = gone.length === this.#dead.size ? detours : this.#plan(gone).detours
+    kernel
+      .releaseFlows(detours, ofGone)
+      .catch(error => log.warn({ op, error, msg: 'UDP flows stay with the dead Pods' }))
   }
 
   #whyOff(): Problem | undefined {

@@ -1,6 +1,11 @@
 /** Keeps the report of the nodes that have failed. */
 import type { FailureDetector, Logger, Members, Timer } from '../../../ports/index.ts'
-import { MissingNodes, type MissingNodesOptions, type NodeVerdict, silenceMsOf } from '../node-verdict/index.ts'
+import {
+  MissingNodes,
+  type MissingNodesOptions,
+  msUntilPauseIsRuledOut,
+  type NodeVerdict,
+} from '../node-verdict/index.ts'
 import { afterRunningFor } from '../running-time.ts'
 import { isDueForRenewal, type Report } from './report.ts'
 
@@ -13,8 +18,6 @@ export interface NodeWatchOptions extends MissingNodesOptions {
 const OP = 'fastEndpointRemoval'
 /** In a shutdown, the probes find the ports closed within this time after the speaker's stop. */
 const SHUTDOWN_MS = 1500
-/** A node that is back at the very end of the delay needs this long to answer. */
-const ANSWER_MS = 200
 
 export class NodeWatch {
   /** A node that is back within this time is not reported, unless it shuts down. */
@@ -51,8 +54,7 @@ export class NodeWatch {
     else if (failure.code === 'stopped') {
       this.#endWait(node)
       if (this.#shutsDown(node, missingSinceMs)) this.#report(node, failure)
-    } else if (!this.#waiting.has(node))
-      this.#reportAfter(this.delayMs + ANSWER_MS - silenceMsOf(failure), node, failure)
+    } else if (!this.#waiting.has(node)) this.#reportAfter(msUntilPauseIsRuledOut(failure, this.delayMs), node, failure)
   }
 
   /** Probes go on meanwhile, and an answer ends the wait. */

@@ -2,8 +2,8 @@
 import {
   type ConfigurationStateResource,
   configurationStates,
-  ENDPOINT_REMOVAL_DELAY_ANNOTATION,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
+  removalDelayMsOf,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
@@ -48,12 +48,11 @@ export class NodeReporter implements Task {
     this.#queue.start()
     this.#subscriptions.add(
       ownState.subscribe(() => this.#queue.add(this.name)),
-      controllerState.subscribe(({ kind, object: { metadata } }) => {
+      controllerState.subscribe(({ kind, object }) => {
         // The object is deleted with the controllers' Pods, which says nothing about the option.
         if (kind === 'deleted') return
-        const { annotations = {} } = metadata
-        this.#setEnabled(annotations[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
-        if (this.#watch !== undefined) this.#watch.delayMs = Number(annotations[ENDPOINT_REMOVAL_DELAY_ANNOTATION]) || 0
+        this.#setEnabled(object.metadata.annotations?.[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
+        if (this.#watch !== undefined) this.#watch.delayMs = removalDelayMsOf(object)
       }),
     )
   }

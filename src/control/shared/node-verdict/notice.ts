@@ -12,14 +12,32 @@ export const NOTICE = {
 const HEADER = 'failed nodes'
 const MAX_BYTES = 65_000
 
-/** `failed` has the code of the verdict by node. What does not fit is left out. */
-export function encodeNotice(failed: ReadonlyMap<string, string>): Uint8Array {
-  const lines = [HEADER, ...[...failed].map(([node, code]) => `${node} ${code}`)]
+/** A second line says this of a node. The agents of 0.5.0 skip it, because it has more than two words. */
+const MAY_BE_PAUSED = 'may be paused'
+
+export interface Failure {
+  /** Of the verdict. */
+  readonly code: string
+  /** The node may yet return with its Pods, so nothing is to be done that cannot be undone. */
+  readonly mayBePaused: boolean
+}
+
+/** `failed` is by node. What does not fit is left out. */
+export function encodeNotice(failed: ReadonlyMap<string, Failure>): Uint8Array {
+  const lines = [HEADER]
+  for (const [node, { code, mayBePaused }] of failed) {
+    if (mayBePaused) lines.push(`${node} ${MAY_BE_PAUSED}`)
+    lines.push(`${node} ${code}`)
+  }
   return Uint8Array.from(`${lines.join('\n')}\n`.slice(0, MAX_BYTES), character => character.charCodeAt(0))
 }
 
-export function decodeNotice(bytes: Uint8Array): Map<string, string> | undefined {
+export function decodeNotice(bytes: Uint8Array): Map<string, Failure> | undefined {
   const text = Array.from(bytes, byte => String.fromCharCode(byte)).join('')
   if (!text.startsWith(`${HEADER}\n`)) return undefined
-  return new Map([...text.slice(HEADER.length).matchAll(/^(\S+) (\w+)\n/gm)].map(([, node, code]) => [node!, code!]))
+  const lines = new Set(text.split('\n'))
+  const failed = new Map<string, Failure>()
+  for (const [, node, code] of text.slice(HEADER.length).matchAll(/^(\S+) (\w+)\n/gm))
+    failed.set(node!, { code: code!, mayBePaused: lines.has(`${node} ${MAY_BE_PAUSED}`) })
+  return failed
 }

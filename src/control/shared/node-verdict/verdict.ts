@@ -18,6 +18,8 @@ const REJECT_INTERVAL_MS = 1200
  * time, which is about as long as with upstream.
  */
 const WITHOUT_BASELINE_MS = 4500
+/** A node that is back at the very end of a pause needs this long to answer. */
+const ANSWER_MS = 200
 
 export interface Evidence {
   readonly result: ProbeResult
@@ -35,8 +37,12 @@ export interface Evidence {
 /** Whether the node is known not to serve. */
 export const hasFailed = ({ code }: NodeVerdict): boolean => code !== 'serving' && code !== 'unproven'
 
-/** For how long a hung or unreachable node has been silent at least: the duration of one probe. */
-export const silenceMsOf = ({ code }: NodeVerdict): number => (code === 'hung' ? RESPONSE_MS : CONNECT_MS)
+/** How much longer a node with this verdict must stay silent before a pause of `pauseMs` is ruled out. */
+export function msUntilPauseIsRuledOut({ code }: NodeVerdict, pauseMs: number): number {
+  if (code === 'stopped') return 0 // the ports of a paused node do not close
+  const probeMs = code === 'hung' ? RESPONSE_MS : CONNECT_MS
+  return pauseMs + ANSWER_MS - probeMs
+}
 
 export function openPorts(result: ProbeResult): Program[] {
   return [...programsWith('responded', result), ...programsWith('accepted', result)]
