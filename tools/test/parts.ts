@@ -94,7 +94,7 @@ const TABLE: readonly Row[] = [
   ['cluster/diagnose', 'weekly', 27.4, 'cluster --cluster diagnose'],
   ['cluster/values', 'weekly', 4.8, 'cluster --cluster values'],
   ['cluster/versions', 'weekly', 12, 'cluster --cluster versions'],
-  ['cluster/second-day', 'weekly', 12.5, 'cluster --cluster second-day'],
+  ['cluster/second-day', 'weekly', 14, 'cluster --cluster second-day'],
   ['cluster/switch-charts', 'weekly', 21, 'cluster --cluster switch-charts'],
   ['cluster/switch-manifests', 'weekly', 15, 'cluster --cluster switch-manifests'],
   ['cluster/upstream', 'weekly', 5.5, 'cluster --cluster upstream'],
