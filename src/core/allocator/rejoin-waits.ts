@@ -2,7 +2,7 @@ import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 
 /** How long a Service that lost a shared address takes no other one, in case its sharers get the same change. */
-export const REJOIN_WAIT_MS = 30_000
+export const REJOIN_WAIT_MS = 15_000
 
 /** What a Service had before it lost a shared address. */
 export interface FormerAllocation {

@@ -200,8 +200,8 @@ describe('Local Services with different Pods on one address', () => {
     await apply(gameService('TCP', 'new', 'Local'))
     await until(async () => /<pending>/.test(await inDefault('get', 'service/game-udp')), 'game-udp to wait')
     await kubectl('delete', 'pods', '--selector=component=controller')
-    await rolledOut()
     await apply(gameService('UDP', 'new', 'Local'))
+    await rolledOut()
     assert.deepEqual([await addressesOf('game-tcp'), await addressesOf('game-udp')], [[GAME], [GAME]])
   })
 

@@ -98,7 +98,7 @@ test('a Service that stays different says why it waits, and gets another address
   await setup.advance(REJOIN_WAIT_MS - 1)
   const condition = setup.resource('udp').status?.conditions?.find(({ type }) => type === ALLOCATED_CONDITION)
   assert.equal(condition?.reason, 'WaitingToShare')
-  assert.match(condition.message, /^the service waits up to 30s to share 10.0.0.1 again.*has sharing key "old"/)
+  assert.match(condition.message, /^the service waits up to 15s to share 10.0.0.1 again.*has sharing key "old"/)
   await setup.put('udp', { key: 'a further change gains no time' })
   setup.expectAddresses({ tcp: '10.0.0.1', udp: '' })
   await setup.advance(1)
