@@ -2560,11 +2560,13 @@ spec:
               fieldPath: metadata.name
         image: metallb-ts/speaker:0.5.0
         livenessProbe:
+          failureThreshold: 2
           httpGet:
             host: 127.0.0.1
             path: /healthz
             port: 17474
           initialDelaySeconds: 10
+          periodSeconds: 20
           timeoutSeconds: 10
         name: return-path
         ports:

@@ -65,6 +65,8 @@ spec:
               host: 127.0.0.1
             initialDelaySeconds: 10
             timeoutSeconds: 10
+            periodSeconds: 20
+            failureThreshold: 2
           readinessProbe:
             httpGet:
               path: /readyz

@@ -43,6 +43,9 @@ export interface OutputTest {
   readonly isOpen: boolean
 }
 
+/** `held`: the node has had its first connection to an address. `passed`: it has passed a packet on in this second. */
+export type PassingEvent = 'held' | 'passed'
+
 export interface PassingKernel {
   /** Writes the rules and removes them in one transaction, to see whether the kernel has all that they need. */
   test(): void
@@ -52,8 +55,8 @@ export interface PassingKernel {
   install(rules: PassingRules): void
   /** False if another program has removed or replaced the rules. */
   isIntact(): boolean
-  /** Whether `held` may have changed since the last call. It costs much less than `held`. */
-  hasHeldChanged(): boolean
+  /** Call it before `install`. Returns the function that ends the calls. */
+  watch(listener: (event: PassingEvent) => void): () => void
   /** Where the node has had a connection. The kernel adds to them. */
   held(): LinkAddress[]
   changeHeld(change: { readonly add?: readonly LinkAddress[]; readonly remove?: readonly LinkAddress[] }): void

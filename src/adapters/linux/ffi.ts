@@ -175,6 +175,17 @@ export function eventfd(): number {
   return checked('eventfd', libcEventfd(0, EFD_SEMAPHORE | SOCK_NONBLOCK | SOCK_CLOEXEC))
 }
 
+/** Calls back from the event loop while the descriptor is readable. That does not keep the process running. */
+export function onReadable(fd: number, callback: () => void): void {
+  const readable = { readable: true }
+  const ready = (): void => {
+    callback()
+    handle.start(readable, ready) // libuv ends the watch at an error, such as the overflow of a netlink socket
+  }
+  const handle = koffi.node.poll(fd, readable, ready)
+  handle.unref()
+}
+
 /** The address of a buffer. Keep a reference to the buffer while the kernel may use the address. */
 export function addressOf(buffer: Uint8Array): bigint {
   return koffi.address(buffer)

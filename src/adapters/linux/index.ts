@@ -5,7 +5,7 @@ export { type LinuxHeartbeatOptions, LinuxHeartbeats } from './heartbeat/heartbe
 export { type Exclusions, exclusionsOf, NO_EXCLUSIONS } from './layer2/exclusions.ts'
 export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2/responder.ts'
 export { LinuxDefaultRoutes, readGateways } from './netlink/default-routes.ts'
-export { interfaceList } from './netlink/interface-list.ts'
+export { InterfaceList } from './netlink/interface-list.ts'
 export { LinuxNodeNetwork } from './netlink/node-network.ts'
 export { openCapture } from './sockets/capture.ts'
 export { LinuxClientProbe } from './sockets/client-probe.ts'

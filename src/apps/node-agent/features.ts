@@ -1,6 +1,6 @@
 /** Builds the features of the node agent. Each works without the others. */
 import { LinuxAvoidance } from '../../adapters/linux/avoid-dead-nodes/index.ts'
-import { interfaceList, LinuxNodeNetwork } from '../../adapters/linux/index.ts'
+import { InterfaceList, LinuxNodeNetwork } from '../../adapters/linux/index.ts'
 import { LinuxPassing, openLinkSocket } from '../../adapters/linux/keep-connections/index.ts'
 import { LinuxPing } from '../../adapters/linux/ping/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
@@ -78,7 +78,7 @@ function keepConnections({ flags }: AgentPlatform): AgentFeature {
       const keeping = new KeepConnections({
         ...options,
         network,
-        interfaces: interfaceList(),
+        interfaces: new InterfaceList(),
         socket,
         port,
         portProbe: systemPortProbe,
@@ -126,7 +126,7 @@ function ping({ flags, informers, namespace }: AgentPlatform): AgentFeature {
       const advertisements = informers.of(bgpAdvertisements, { namespace })
       const allNodes = informers.of(nodes, { project: onlyAddresses })
       return {
-        tasks: [new Ping({ ...options, interfaces: interfaceList(32), allNodes, pools, advertisements, kernel })],
+        tasks: [new Ping({ ...options, interfaces: new InterfaceList(), allNodes, pools, advertisements, kernel })],
       }
     },
   }

@@ -3,6 +3,7 @@
 import { removeUnknownTables } from '../../adapters/linux/nftables/index.ts'
 import { AGENT_PROBLEMS_PATH, LOAD_BALANCERS, nodes, services } from '../../api/index.ts'
 import { type FeatureOptions, NodeProblems, RuleRemoval } from '../../control/node-agent/index.ts'
+import { Listeners } from '../../core/collections/listeners.ts'
 import { type Composition, checkPort, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import { detectDataPlane } from './data-plane.ts'
@@ -39,6 +40,7 @@ async function compose(platform: Platform<NodeAgentFlags>): Promise<Composition>
     metrics,
     recorder,
     clock,
+    verdictChanges: new Listeners(),
     services: informers.of(services, { optionalFieldSelector: LOAD_BALANCERS, project: keepOf.service }),
     nodes: informers.of(nodes, { fieldSelector: `metadata.name=${node}` }),
   }

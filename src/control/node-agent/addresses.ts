@@ -13,14 +13,15 @@ export class ServiceAddresses {
   hasChanged = false
   readonly #byService = new Map<string, readonly Address[]>()
 
-  /** Returns the function that ends it. */
-  follow(services: Informer<ServiceResource>, lbClass: string): () => void {
+  /** Calls the listener after each change. Returns the function that ends it. */
+  follow(services: Informer<ServiceResource>, lbClass: string, listener?: () => void): () => void {
     return services.subscribe(({ kind, object }) => {
       const key = objectKey(object.metadata)
       const addresses = kind === 'deleted' ? [] : addressesOf(object, lbClass)
       if (addresses.length > 0) this.#byService.set(key, addresses)
       else if (!this.#byService.delete(key)) return
       this.hasChanged = true
+      listener?.()
     })
   }
 

@@ -1,4 +1,5 @@
 import type { NodeResource, ServiceResource } from '../../api/index.ts'
+import type { Listeners } from '../../core/collections/listeners.ts'
 import type { Clock, Informer } from '../../ports/index.ts'
 import type { DataPlaneSource } from '../shared/data-plane/index.ts'
 import type { NodeProblems, ReportOptions } from './problems.ts'
@@ -12,4 +13,6 @@ export interface FeatureOptions extends ReportOptions {
   readonly services: Informer<ServiceResource>
   /** Has only this node. */
   readonly nodes: Informer<NodeResource>
+  /** Notified when this node's speaker says that another node has failed, or is back. */
+  readonly verdictChanges: Listeners
 }

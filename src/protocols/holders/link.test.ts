@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Address } from '../../core/ip/index.ts'
-import { HolderLink } from './link.ts'
+import { HolderLink, PERIOD_MS } from './link.ts'
 import { decodeMessage } from './message.ts'
 import { TICK_MS } from './peer.ts'
 
@@ -15,16 +15,19 @@ type Fault = 'cut' | 'cannot send' | 'cannot receive' | 'stopped' | 'filtered'
 function network(count: number) {
   const faults = new Map<number, Fault>()
   const used = new Set(Array.from({ length: count }, (_, at) => at))
-  const sent = { claim: 0, own: 0, foreign: 0 }
+  const sent = { claim: 0, request: 0, own: 0, foreign: 0, tick: 0 }
+  /** The nodes whose rules pass packets on. */
+  const passing = new Set<number>()
   const sends = (node: number) => faults.get(node) !== 'cut' && faults.get(node) !== 'cannot send'
   const receives = (node: number) => faults.get(node) !== 'cut' && faults.get(node) !== 'cannot receive'
   const passes = (from: number, to: number) => from === to || (sends(from) && receives(to))
   const deliver = (from: number, bytes: Uint8Array, to: Address | undefined) => {
     const message = decodeMessage(bytes, 'ipv4')!
-    const kind = message.type === 'claim' ? 'claim' : message.source
+    const kind = message.type === 'echo' ? message.source : message.type
     sent[kind]++
     if (to === undefined) {
-      for (const node of nodes.filter((_, at) => passes(from, at))) node.receive(message, host(from))
+      for (const node of nodes.filter((_, at) => passes(from, at) && faults.get(at) !== 'stopped'))
+        node.receive(message, host(from))
       return
     }
     const isFiltered = kind === 'foreign' && faults.get(from) === 'filtered'
@@ -43,10 +46,19 @@ function network(count: number) {
       }),
   )
   const installed = new Map<number, ReturnType<HolderLink['routes']>>()
+  let nowMs = 0
+  const act = (node: HolderLink, at: number) => {
+    if ((nowMs + at * 3250) % PERIOD_MS === 0) node.endPeriod()
+    if (passing.has(at) && nowMs % 1000 === 0) node.checkHolders()
+    if (!node.needsTicks) return
+    sent.tick++
+    node.tick()
+  }
   const run = (ms: number) => {
     for (let time = 0; time < ms; time += TICK_MS) {
-      for (const [at, node] of nodes.entries()) if (faults.get(at) !== 'stopped') node.tick()
+      for (const [at, node] of nodes.entries()) if (faults.get(at) !== 'stopped') act(node, at)
       for (const [at, node] of nodes.entries()) if (node.takeChange()) installed.set(at, node.routes())
+      nowMs += TICK_MS
     }
   }
   /** The nodes that a packet of an unknown connection visits. */
@@ -56,7 +68,7 @@ function network(count: number) {
       path.push(Number(hop.value))
     return path
   }
-  return { nodes, faults, used, sent, run, pathFrom }
+  return { nodes, faults, used, passing, sent, run, pathFrom }
 }
 
 test('among 200 nodes a packet visits only the holders, in rising order', () => {
@@ -71,33 +83,81 @@ test('among 200 nodes a packet visits only the holders, in rising order', () => 
   assert.deepEqual(pathFrom(100), [7, 150])
 })
 
-test('holders send a claim each second and get two probes each minute; other nodes send a claim each minute', () => {
+test('in a quiet minute a holder sends six claims, and each other node one, two probes and few ticks', () => {
   const { nodes, sent, run } = network(3)
   nodes[0]!.hold([WEB])
   run(10_000)
-  Object.assign(sent, { claim: 0, own: 0, foreign: 0 })
+  Object.assign(sent, { claim: 0, request: 0, own: 0, foreign: 0, tick: 0 })
   run(60_000)
-  assert.deepEqual(sent, { claim: 60 + 2, own: 2, foreign: 2 })
+  const { tick, ...messages } = sent
+  assert.deepEqual(messages, { claim: 6 + 2, request: 0, own: 2, foreign: 2 })
+  assert.ok(tick <= 2 * 7, `${tick} ticks`)
 })
 
-test('whenever a holder is cut off, it stays for 10 s, is gone after 11.5 s, and is back within 1.25 s', () => {
+test('the others know a first connection before the next tick', () => {
+  const { nodes, run } = network(2)
+  run(30_000)
+  nodes[0]!.hold([WEB])
+  assert.deepEqual(nodes[1]!.routes()[0]?.first, host(0))
+})
+
+test('a node that starts knows a quiet holder within 2 s', () => {
+  const { nodes, faults, run, pathFrom } = network(2)
+  faults.set(1, 'stopped')
+  nodes[0]!.hold([WEB])
+  run(21_000)
+  faults.clear()
+  run(2000)
+  assert.deepEqual(pathFrom(1), [0])
+})
+
+test('whenever a holder is cut off, packets are passed to it for 10 s, not after 11 s, and again 1.25 s later', () => {
   for (let phaseMs = 0; phaseMs < 62_000; phaseMs += TICK_MS)
-    for (const cutMs of [2500, 3500, 10_000, 10_500, 11_500]) {
-      const { nodes, faults, run, pathFrom } = network(2)
+    for (const cutMs of [2500, 3500, 10_000, 10_500, 11_000]) {
+      const { nodes, faults, passing, run, pathFrom } = network(2)
       nodes[0]!.hold([WEB])
       run(1000 + phaseMs)
       faults.set(0, 'cut')
+      nodes[1]!.checkHolders()
+      passing.add(1)
       run(cutMs)
       if (cutMs <= 10_000) assert.deepEqual(pathFrom(1), [0])
-      if (cutMs === 11_500) assert.deepEqual(pathFrom(1), [])
+      if (cutMs === 11_000) assert.deepEqual(pathFrom(1), [])
       assert.deepEqual(nodes[1]!.peers('filtered'), [])
       faults.clear()
+      nodes[1]!.exchangeClaims() // its speaker has found the node again
       for (let ms = 0; ms < 1250; ms += TICK_MS) {
         run(TICK_MS)
         if (cutMs <= 10_000) assert.deepEqual(pathFrom(1), [0])
       }
       assert.deepEqual(pathFrom(1), [0])
     }
+})
+
+test('without packets to pass and without a verdict, a dead holder is gone after 31 s, and back 10 s after its return', () => {
+  for (let phaseMs = 0; phaseMs < PERIOD_MS; phaseMs += 1000) {
+    const { nodes, faults, run, pathFrom } = network(2)
+    nodes[0]!.hold([WEB])
+    run(10_000 + phaseMs)
+    faults.set(0, 'cut')
+    run(31_000)
+    assert.deepEqual(pathFrom(1), [])
+    faults.clear()
+    run(PERIOD_MS)
+    assert.deepEqual(pathFrom(1), [0])
+  }
+})
+
+test('the claims of a holder whose process hangs have ended 11 s after the first passed packet', () => {
+  const { nodes, faults, passing, run } = network(2)
+  nodes[0]!.hold([WEB])
+  run(30_000)
+  faults.set(0, 'stopped')
+  passing.add(1)
+  run(10_000)
+  assert.equal(nodes[1]!.peers('reachable')[0]!.haveClaimsEnded, false)
+  run(1000)
+  assert.equal(nodes[1]!.peers('reachable')[0]!.haveClaimsEnded, true)
 })
 
 for (const fault of ['cut', 'cannot send', 'cannot receive'] as const)
@@ -111,6 +171,7 @@ for (const fault of ['cut', 'cannot send', 'cannot receive'] as const)
           const before = pathFrom(0)
           assert.equal(before.length, count - 1)
           faults.set(0, fault)
+          nodes[0]!.checkHolders()
           run(outageMs)
           faults.clear()
           for (let ms = 0; ms < 15_000; ms += TICK_MS) {
@@ -132,15 +193,18 @@ test('a node that could not send passes packets to a new holder one tick after i
   assert.deepEqual(pathFrom(0), [1])
 })
 
-test('a holder that cannot receive is given up, is not taken for filtered, and is back within 1.25 s', () => {
-  const { nodes, faults, run, pathFrom } = network(2)
+test('a holder that cannot receive is given up, and is not taken for filtered', () => {
+  const { nodes, faults, passing, run, pathFrom } = network(2)
   nodes[0]!.hold([WEB])
-  run(1000)
+  run(7000)
   faults.set(0, 'cannot receive')
-  run(75_000)
+  passing.add(1)
+  run(13_000)
+  assert.deepEqual(pathFrom(1), [])
+  run(60_000)
   assert.deepEqual([pathFrom(1), nodes[1]!.peers('filtered')], [[], []])
   faults.clear()
-  run(1250)
+  run(PERIOD_MS)
   assert.deepEqual(pathFrom(1), [0])
 })
 
@@ -150,6 +214,7 @@ test('a node without clients gives up a dead holder in time if another node answ
   for (const at of [0, 1]) nodes[at]!.hold([WEB])
   run(30_000)
   faults.set(0, 'cut')
+  nodes[2]!.exchangeClaims()
   run(11_500)
   assert.deepEqual(pathFrom(2), [1])
 })

@@ -1,7 +1,10 @@
-/** This node on one link, in one IP family: sends its claims, and follows those of the others. */
+/**
+ * This node on one link, in one IP family: sends its claims, and follows those of the others. The caller ends a period
+ * every `PERIOD_MS`, and ticks only while `needsTicks` is true.
+ */
 import { type Address, sameAddress } from '../../core/ip/index.ts'
 import { routesOf } from './chain.ts'
-import { encodeClaims, encodeEcho, type Message, type ProbeSource } from './message.ts'
+import { encodeClaims, encodeEcho, headerOf, type Message, type ProbeSource } from './message.ts'
 import { Peer, TICK_MS } from './peer.ts'
 
 export interface HolderLinkOptions {
@@ -22,9 +25,13 @@ export interface HolderLinkOptions {
  */
 export const EVIDENCE_MS = 8000
 
-const CLAIM_TICKS = 4
-const IDLE_TICKS = 240
-/** After a change the claims are sent in every tick, for a node that is just coming back. */
+/** A holder sends its claims unasked once in this time. The agents of 0.5.0 may give it up after 11 s without any. */
+export const PERIOD_MS = 10_000
+/** A node without connections sends claims only to see whether its firewall lets them in. */
+const IDLE_PERIODS = 6
+/** Requests, and the claims that answer them, are sent at most once in so many ticks. */
+const REQUEST_TICKS = 4
+/** After a change the messages are repeated for so long, because a link may be just coming back. */
 const BURST_TICKS = 20
 const MAX_UNHEARD_ROUNDS = 20
 /** Any host of the link can send claims. */
@@ -39,7 +46,14 @@ export class HolderLink {
   #claims = encodeClaims([])
   #ticks = 0
   #echoTick = -Infinity
-  #burstEnd = 0
+  #periods = 0
+  /** From these ticks on, the next answer and the next request may be sent. */
+  #nextAnswerTick = 0
+  #nextRequestTick = 0
+  /** Up to these ticks, claims and requests are sent without a further reason. */
+  #claimsEnd = 0
+  #requestsEnd = BURST_TICKS
+  #areClaimsDue = true
   #unheardRounds = 0
   #hasChanged = false
   #isOutputOpen = true
@@ -58,8 +72,18 @@ export class HolderLink {
   }
 
   get hasOverduePeer(): boolean {
-    for (const peer of this.#peers.values()) if (peer.areClaimsOverdue) return true
-    return false
+    return this.#hasPeer(peer => peer.areClaimsOverdue)
+  }
+
+  get needsTicks(): boolean {
+    if (this.#areClaimsDue || this.#isTestingFirewall) return true
+    const lastTick = Math.max(this.#claimsEnd, this.#requestsEnd, this.#nextAnswerTick, this.#nextRequestTick)
+    return this.#ticks < lastTick || this.#hasPeer(peer => peer.needsTicks)
+  }
+
+  /** The node's own claims have not come back yet. */
+  get #isTestingFirewall(): boolean {
+    return this.#unheardRounds > 0 && !this.hearsNothing
   }
 
   /** Whether the node's firewall lets passed packets out. If not, clients are better off with a reset. */
@@ -93,9 +117,25 @@ export class HolderLink {
       return
     // Idle nodes send little, so an earlier silence says nothing about the others.
     if (!this.hasClaims) this.#unheardRounds = 0
+    const before = new Set(this.#held.map(({ value }) => value))
+    const added = addresses.filter(({ value }) => !before.has(value))
     this.#held = addresses
     this.#claims = encodeClaims(addresses)
-    this.#burstEnd = this.#ticks + BURST_TICKS
+    this.#claimsEnd = this.#ticks + BURST_TICKS
+    // The address may move at any moment, so the others learn of it now. The whole list follows in the next tick.
+    if (added.length > 0) for (const message of encodeClaims(added)) this.#options.send(message)
+  }
+
+  /** Clients depend on the holders now, so each has to show that it lives. */
+  checkHolders(): void {
+    for (const peer of this.#peers.values()) peer.expectClaim()
+  }
+
+  /** A node has failed or returned, or this one has. So the nodes may have missed or given up each other's claims. */
+  exchangeClaims(): void {
+    this.checkHolders()
+    this.#requestsEnd = this.#ticks + BURST_TICKS
+    if (this.hasClaims) this.#claimsEnd = this.#ticks + BURST_TICKS
   }
 
   /** Takes over a holder from the previous process. Its own process may be restarting too, and send no claims. */
@@ -103,6 +143,7 @@ export class HolderLink {
     this.#update(this.#peers.get(holder.value) ?? this.#add(holder), peer => {
       peer.claimed([address.value])
       peer.echoed('foreign')
+      peer.expectClaim()
     })
   }
 
@@ -117,6 +158,11 @@ export class HolderLink {
     if (sameAddress(from, own)) return
     this.neighbor = from
     const known = this.#peers.get(from.value)
+    if (message.type === 'request') {
+      this.#areClaimsDue ||= this.hasClaims
+      return
+    }
+    if (known?.isSilent) this.exchangeClaims()
     if (message.type === 'echo') {
       this.#echoTick = this.#ticks
       if (known !== undefined) this.#update(known, peer => peer.echoed(message.source) && this.#probe(from, 'foreign'))
@@ -135,11 +181,32 @@ export class HolderLink {
       if (peer.isGone) this.#peers.delete(peer.address.value)
     }
     const ticks = this.#ticks++
-    // A node without connections sends claims only to see whether its firewall lets them in.
-    const interval = this.hasClaims || this.#unheardRounds > 0 ? CLAIM_TICKS : IDLE_TICKS
-    if (ticks >= this.#burstEnd && ticks % interval !== 0) return
+    const isClaimWanted = this.#areClaimsDue || this.#isTestingFirewall
+    if (ticks < this.#claimsEnd || (isClaimWanted && ticks >= this.#nextAnswerTick)) {
+      this.#areClaimsDue = false
+      this.#nextAnswerTick = ticks + REQUEST_TICKS
+      this.#sendClaims()
+    }
+    const isRequestWanted = ticks < this.#requestsEnd || this.#hasPeer(peer => peer.awaitsClaim)
+    if (isRequestWanted && ticks >= this.#nextRequestTick) {
+      this.#nextRequestTick = ticks + REQUEST_TICKS
+      this.#options.send(headerOf('request'))
+    }
+  }
+
+  endPeriod(): void {
+    for (const peer of this.#peers.values()) peer.endPeriod()
+    if (++this.#periods % IDLE_PERIODS === 0 || this.hasClaims || this.hearsNothing) this.#sendClaims()
+  }
+
+  #sendClaims(): void {
     this.#unheardRounds++
     for (const message of this.#claims) this.#options.send(message)
+  }
+
+  #hasPeer(matches: (peer: Peer) => boolean): boolean {
+    for (const peer of this.#peers.values()) if (matches(peer)) return true
+    return false
   }
 
   /**
@@ -147,10 +214,10 @@ export class HolderLink {
    * So it needs an echo from some other node, or clients, which are all that the survivor of two nodes has.
    */
   #checkLink(): boolean {
-    if ((this.#ticks - this.#echoTick) * TICK_MS < EVIDENCE_MS) return true
-    if (![...this.#peers.values()].some(peer => peer.isSilent)) return false
-    if (this.neighbor !== undefined) this.#probe(this.neighbor, 'own')
-    return this.#options.hasClients()
+    const sinceEchoMs = (this.#ticks - this.#echoTick) * TICK_MS
+    const isAnySilent = this.#hasPeer(peer => peer.isSilent)
+    if (isAnySilent && sinceEchoMs >= EVIDENCE_MS / 2 && this.neighbor !== undefined) this.#probe(this.neighbor, 'own')
+    return sinceEchoMs < EVIDENCE_MS || (isAnySilent && this.#options.hasClients())
   }
 
   #probe(to: Address, source: ProbeSource): void {
@@ -161,7 +228,7 @@ export class HolderLink {
   #add(address: Address): Peer {
     const peer = new Peer(address)
     this.#peers.set(address.value, peer)
-    if (this.hasClaims) this.#burstEnd = this.#ticks + BURST_TICKS
+    this.#areClaimsDue ||= this.hasClaims
     return peer
   }
 

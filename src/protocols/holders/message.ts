@@ -17,6 +17,8 @@ const TYPES = {
   renewal: 3,
   /** Over loopback: the rules send it back while they have a lease. */
   query: 4,
+  /** To all hosts of a link: the holders are to send their claims now. Up to 0.5.0 they do so each second. */
+  request: 5,
 } as const
 
 export type MessageType = keyof typeof TYPES
@@ -26,6 +28,7 @@ export type MessageType = keyof typeof TYPES
  */
 export type ProbeSource = 'own' | 'foreign'
 export type Message =
+  | { readonly type: 'request' }
   | { readonly type: 'echo'; readonly source: ProbeSource }
   | { readonly type: 'claim'; readonly addresses: readonly Address[] }
 
@@ -62,6 +65,7 @@ export function decodeMessage(bytes: Uint8Array, family: Family): Message | unde
     return undefined
   if (bytes[MAGIC.length] === TYPES.echo)
     return { type: 'echo', source: bytes.length === foreignProbeLength(family) ? 'foreign' : 'own' }
+  if (bytes[MAGIC.length] === TYPES.request) return { type: 'request' }
   if (bytes[MAGIC.length] !== TYPES.claim) return undefined
   const addresses: Address[] = []
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -1,20 +1,20 @@
 /**
- * Another node of a link: what it claims, and whether packets can be passed to it. Time is counted in ticks, so that
- * a pause of this process is not taken for the other's silence.
+ * Another node of a link: what it claims, and whether packets can be passed to it. Its silence counts only from the
+ * moment at which this node expects an answer, and in ticks, so that a pause of this process does not count.
  */
 import type { Address } from '../../core/ip/index.ts'
 import type { ProbeSource } from './message.ts'
 
 export const TICK_MS = 250
 
-/** Claims come each second. */
+/** A request for claims is answered within a second. */
 const SILENT_TICKS = 5
 /**
- * A silent holder keeps its connections for 10 s, counted from a second after its last claim. Upstream gives up a node
- * after 5 to 7 s, and with 100 nodes after about 10 s. A shorter wait would hardly help the clients of a dead node,
- * because TCP repeats a segment after about 6 s, and then after 13 s.
+ * A silent holder keeps its connections for 10 s. Upstream gives up a node after 5 to 7 s, and with 100 nodes after
+ * about 10 s. A shorter wait would hardly help the clients of a dead node, because TCP repeats a segment after about
+ * 6 s, and then after 13 s.
  */
-const MAX_SILENT_TICKS = 44
+const MAX_SILENT_TICKS = 42
 /**
  * A node that may be cut off itself counts a silence only up to here. When its link works again, the holder thus has
  * 2 s to answer.
@@ -23,7 +23,9 @@ const MAX_UNPROVEN_TICKS = MAX_SILENT_TICKS - 8
 /** So many probes with a foreign source are lost, while the others return, before the cause is taken to be a filter. */
 const MAX_LOST_PROBES = 11
 /** Finds a filter that was added or removed. */
-const RECHECK_TICKS = 240
+const FILTER_CHECK_PERIODS = 6
+/** The periods of two nodes are not aligned, so a single one may end without a claim. */
+const MAX_PERIODS_WITHOUT_CLAIM = 1
 /** An address ends when it is missing in so many rounds of claims. A round may have many messages, and lose some. */
 const MAX_MISSED_ROUNDS = 4
 
@@ -37,10 +39,12 @@ export class Peer {
   #hasClaimed = false
   /** What the probes with a foreign source have shown. */
   #path: 'new' | 'reachable' | 'filtered' = 'new'
+  #awaitsClaim = false
   #awaitsEcho = false
   #silentTicks = 0
-  #ticksSinceClaim = 0
-  #ticksSinceFilterCheck = RECHECK_TICKS
+  #ticksWithoutClaim = 0
+  #periodsSinceClaim = 0
+  #periodsSinceFilterCheck = FILTER_CHECK_PERIODS
   #lostProbes = 0
 
   constructor(address: Address) {
@@ -56,33 +60,53 @@ export class Peer {
     return this.#silentTicks > MAX_SILENT_TICKS ? 'dead' : this.#path
   }
 
-  /** Its claims are overdue, or its probes are not answered. */
+  get awaitsClaim(): boolean {
+    return this.#awaitsClaim
+  }
+
+  /** It answers neither requests nor probes. */
   get isSilent(): boolean {
     return this.#silentTicks > SILENT_TICKS
   }
 
   /** Its process is stopped or replaced, or the whole node has failed. */
   get areClaimsOverdue(): boolean {
-    return this.#ticksSinceClaim > SILENT_TICKS
+    return this.#ticksWithoutClaim > SILENT_TICKS
   }
 
   /** Its process has been silent for longer than a pause of its node may last. */
   get haveClaimsEnded(): boolean {
-    return this.#ticksSinceClaim > MAX_SILENT_TICKS
+    return this.#ticksWithoutClaim > MAX_SILENT_TICKS
   }
 
   get isGone(): boolean {
     return this.#claims.size === 0 || this.state === 'dead'
   }
 
+  get needsTicks(): boolean {
+    return this.#hasClaimed || this.#awaitsClaim || this.#awaitsEcho || this.#isFilterCheckDue
+  }
+
+  get #isFilterCheckDue(): boolean {
+    return this.#periodsSinceFilterCheck >= FILTER_CHECK_PERIODS
+  }
+
+  /** The node may have failed, so it has to show that it lives. */
+  expectClaim(): void {
+    this.#awaitsClaim = true
+  }
+
   claimed(addresses: readonly bigint[]): void {
     const before = this.#claims.size
     for (const address of addresses) this.#claims.set(address, this.#round)
     if (this.#claims.size > before) this.version++
-    // A node that sends claims may still receive nothing. But after an outage in both directions, it gets time anew.
-    if (!this.#awaitsEcho || this.areClaimsOverdue) this.#silentTicks = 0
+    // A node that sends claims may still receive nothing. But if its outage has just ended, it gets time to answer.
+    if (!this.#awaitsEcho) this.#silentTicks = 0
+    else if (this.areClaimsOverdue) this.#silentTicks = Math.min(this.#silentTicks, MAX_UNPROVEN_TICKS)
     this.#hasClaimed = true
-    this.#ticksSinceClaim = 0
+    this.#awaitsClaim = false
+    this.#ticksWithoutClaim = 0
+    this.#periodsSinceClaim = 0
   }
 
   /**
@@ -96,27 +120,32 @@ export class Peer {
       this.#lostProbes = 0
       this.#endFilterCheck('reachable')
     }
-    if (this.#ticksSinceFilterCheck < RECHECK_TICKS) return false
+    if (!this.#isFilterCheckDue) return false
     if (++this.#lostProbes > MAX_LOST_PROBES) this.#endFilterCheck('filtered')
     return true
+  }
+
+  /** One of the periods has ended in which each holder sends its claims unasked. */
+  endPeriod(): void {
+    this.#periodsSinceFilterCheck++
+    if (++this.#periodsSinceClaim > MAX_PERIODS_WITHOUT_CLAIM) this.expectClaim()
   }
 
   /** `isLinkProven`: this node's own link is known to work. Returns whether to send a probe now. */
   tick(isLinkProven: boolean): boolean {
     if (this.#hasClaimed) this.#endRound()
     const count = (ticks: number) => (isLinkProven ? ticks + 1 : Math.min(ticks + 1, MAX_UNPROVEN_TICKS))
-    this.#silentTicks = count(this.#silentTicks)
+    if (this.#awaitsClaim) this.#ticksWithoutClaim = count(this.#ticksWithoutClaim)
+    if (this.#awaitsClaim || this.#awaitsEcho) this.#silentTicks = count(this.#silentTicks)
     if (this.state === 'dead') this.version++
-    this.#ticksSinceClaim = count(this.#ticksSinceClaim)
-    this.#ticksSinceFilterCheck++
-    this.#awaitsEcho ||= this.#silentTicks >= SILENT_TICKS || this.#ticksSinceFilterCheck >= RECHECK_TICKS
+    this.#awaitsEcho ||= this.#silentTicks >= SILENT_TICKS || this.#isFilterCheckDue
     return this.#awaitsEcho
   }
 
   #endFilterCheck(result: 'reachable' | 'filtered'): void {
     if (this.#path !== result) this.version++
     this.#path = result
-    this.#ticksSinceFilterCheck = 0
+    this.#periodsSinceFilterCheck = 0
   }
 
   #endRound(): void {

@@ -1,8 +1,11 @@
 /** Keeping connections while nodes, processes and the network fail. */
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DEMO_MANIFEST, startLab, waitFor } from '../../../src/lab/index.ts'
+import { buildRelease, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from '../../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
 import { failProxyCheck } from '../proxy-health.ts'
@@ -12,6 +15,8 @@ const SILENCE_MS = 5000
 
 /** The other nodes give up a holder well within this time. */
 const OUTAGE_MS = 20_000
+
+const RELEASE = releaseAt('1a0e5a03')
 
 /** kubelet waits this long after the third kill. */
 const BACK_OFF_MS = 40_000
@@ -80,6 +85,28 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await net.sh('switch', 'ip link set node1 down')
     await net.routeTo(2)
     await timeOfReset(t, open)
+  })
+
+  test('they are kept beside an agent of 0.5.0, which expects claims each second', needs(RELEASE), async t => {
+    const program = join((await buildRelease(RELEASE))!, RELEASE.bundle)
+    const net = await start(t)
+    await net.lab.keepConnections.start()
+    const words = readFileSync(`/proc/${net.lab.pid('return-path-node2')}/cmdline`, 'utf8').split('\0')
+    await net.endProcess(2, 'SIGTERM')
+    const flags = words.slice(words.indexOf('return-path'), -1)
+    const earlier = net.lab.node(2).start([process.execPath, program, ...flags])
+    t.after(() => earlier.kill('SIGKILL'))
+    let log = ''
+    earlier.stdout!.on('data', text => (log += text))
+    const first = await net.openThrough(t, 1)
+    await net.hasHop(2, 'first_hop', 1)
+    await sleep(OUTAGE_MS)
+    const second = await net.openThrough(t, 2)
+    await net.hasHop(1, 'next_hop', 2)
+    await net.routeTo(3)
+    await allAre('alive', first, second)
+    assert.match(log, /starting version 0\.5\.0/)
+    assert.doesNotMatch(log, /sourceFilter|no longer kept/)
   })
 
   test('they survive killed processes, and rules without a process do not make clients hang', async t => {

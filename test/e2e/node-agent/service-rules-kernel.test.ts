@@ -5,8 +5,10 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { LinuxAvoidance } from '../../../src/adapters/linux/avoid-dead-nodes/index.ts'
-import { interfaceList } from '../../../src/adapters/linux/index.ts'
+import { interfaceIndex } from '../../../src/adapters/linux/ffi.ts'
+import { InterfaceList } from '../../../src/adapters/linux/index.ts'
 import { LinuxPassing } from '../../../src/adapters/linux/keep-connections/index.ts'
+import { joinLogGroup } from '../../../src/adapters/linux/nftables/log-group.ts'
 import { LinuxPing } from '../../../src/adapters/linux/ping/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { openUdp } from '../../../src/adapters/system/udp.ts'
@@ -26,7 +28,8 @@ import { Ping } from '../../../src/control/node-agent/ping/index.ts'
 import type { DataPlaneSource } from '../../../src/control/shared/data-plane/index.ts'
 import { encodeNotice } from '../../../src/control/shared/node-verdict/notice.ts'
 import { passingCheck } from '../../../src/control/speaker/forwarding/index.ts'
-import { FAMILY_NAMES } from '../../../src/core/ip/index.ts'
+import { Listeners } from '../../../src/core/collections/listeners.ts'
+import { FAMILY_NAMES, parseAddress } from '../../../src/core/ip/index.ts'
 import { nodeCommand, waitFor } from '../../../src/lab/index.ts'
 import type { Datagram, DatagramSocket } from '../../../src/ports/index.ts'
 import { FakeKube, FakeRecorder } from '../../../src/testing/kubernetes/fake-kube.ts'
@@ -102,7 +105,8 @@ describe("the node agent's rules for Services", {
   function optionsOf(feature: FeatureName) {
     const reporting = { node: 'n1', log: new FakeLog(), metrics: new FakeMetrics(), recorder: new FakeRecorder() }
     const caches = { services: kube.informer(services), nodes: kube.informer(nodes) }
-    return { ...reporting, ...caches, problems: new NodeProblems(reporting, feature), lbClass: '', dataPlane, clock }
+    const problems = new NodeProblems(reporting, feature)
+    return { ...reporting, ...caches, problems, verdictChanges: new Listeners(), lbClass: '', dataPlane, clock }
   }
 
   /** Other programs save and restore all rules of a node, also before its interfaces exist. */
@@ -121,6 +125,38 @@ describe("the node agent's rules for Services", {
     assert.deepEqual([await check(), options.problems.current[0]?.code, hasRules()], [undefined, 'kernelError', false])
     assert.match(options.problems.current[0]!.message, /nft_dup_ipv4.*modules-load\.d/)
   })
+
+  for (const [how, port, isGroupTaken] of [
+    ['by a log group', 7950, false],
+    ['to a poll, if that group cannot be had', 7951, true],
+  ] as const)
+    test(`the rules that keep connections report a first connection and a passed packet ${how}`, async t => {
+      if (isGroupTaken) joinLogGroup(port, () => {})
+      proxyTo(LIVING)
+      const events: string[] = []
+      const kernel = new LinuxPassing(port)
+      t.after(kernel.watch(event => events.push(event)))
+      const index = interfaceIndex('eth1')
+      const addresses = Object.values(SERVICE).map(text => parseAddress(text)!)
+      const routes = [{ index, address: addresses[0]!, first: parseAddress('10.0.1.77')! }]
+      kernel.install({ addresses, links: [index], routes, resetsUnknown: true })
+      nftReadsTheRules()
+      assert.equal(node.sh('nft list ruleset').includes(`group ${port}`), !isGroupTaken)
+      if (isGroupTaken) await waitFor(() => events.length > 0, 'the first poll')
+
+      events.length = 0
+      const client = node.router.start(['bash', '-c', `exec 3<>/dev/tcp/${SERVICE.ipv4}/80; exec sleep 600`])
+      t.after(() => client.kill())
+      await waitFor(() => events.includes('held'), 'the first connection')
+      assert.deepEqual(kernel.held(), [{ index, address: addresses[0] }])
+
+      events.length = 0
+      await node.router.exec(['curl', '--noproxy', '*', SERVICE.ipv4])
+      node.sh('conntrack --flush')
+      client.kill() // its FIN belongs to no known connection
+      await waitFor(() => events.includes('passed'), 'the passed packet')
+      assert.deepEqual(new Set(events), new Set(['passed']))
+    })
 
   describe('avoiding dead nodes', () => {
     function start() {
@@ -271,7 +307,7 @@ describe("the node agent's rules for Services", {
       new Ping({
         ...options,
         kernel: new LinuxPing(),
-        interfaces: interfaceList(32),
+        interfaces: new InterfaceList(),
         allNodes: options.nodes,
         pools,
         advertisements,

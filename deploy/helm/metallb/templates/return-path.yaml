@@ -59,6 +59,9 @@ spec:
             httpGet: { path: /healthz, port: {{ .probePort }}, host: 127.0.0.1 }
             initialDelaySeconds: 10
             timeoutSeconds: 10
+            # An agent that hangs is replaced before the lease of its rules ends, which takes at least 60 s.
+            periodSeconds: 20
+            failureThreshold: 2
           readinessProbe:
             httpGet: { path: /readyz, port: {{ .probePort }}, host: 127.0.0.1 }
           resources: {{ toJson .resources }}

@@ -1,26 +1,39 @@
 import { connect } from 'node:net'
-import type { LinkAddress, OutputTest, PassingKernel, PassingRoute, PassingRules } from '../../../ports/index.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
+import type {
+  LinkAddress,
+  OutputTest,
+  PassingEvent,
+  PassingKernel,
+  PassingRoute,
+  PassingRules,
+} from '../../../ports/index.ts'
+import { TICK_MS } from '../../../protocols/holders/index.ts'
+import { SystemError } from '../ffi.ts'
 import { listConnections } from '../netlink/conntrack.ts'
+import { joinLogGroup } from '../nftables/log-group.ts'
 import { tablesNamed } from '../nftables/synced-table.ts'
 import { PassingTable } from './table.ts'
 
 /** The SYN is sent at once, and would be repeated after a second. */
 const OUTPUT_TEST_MS = 200
+const EVENTS: readonly PassingEvent[] = ['held', 'passed']
 
 /** Needs CAP_NET_ADMIN. Its socket stays open until the process ends. */
 export class LinuxPassing implements PassingKernel {
   readonly connections = listConnections
   readonly #tables: readonly PassingTable[]
   readonly #port: number
+  #logsEvents = false
 
-  /** `port` is the UDP port of the messages. */
+  /** `port` is the UDP port of the messages, and also the number of the rules' log group. */
   constructor(port: number) {
     this.#port = port
     this.#tables = tablesNamed('metallb-keep-connections').map(table => new PassingTable(table, port))
   }
 
   test(): void {
-    for (const table of this.#tables) table.test()
+    for (const table of this.#tables) table.test(false)
   }
 
   leasedRoutes(): PassingRoute[] | undefined {
@@ -29,15 +42,36 @@ export class LinuxPassing implements PassingKernel {
   }
 
   install(rules: PassingRules): void {
-    for (const table of this.#tables) table.install(rules)
+    for (const table of this.#tables) table.install(rules, this.#logsEvents)
   }
 
   isIntact(): boolean {
     return this.#tables.every(table => table.isIntact())
   }
 
-  hasHeldChanged(): boolean {
-    return this.#tables.some(table => table.hasHeldChanged())
+  /** The rules wake this process by logging a packet. Where the kernel cannot do that, their sets are polled. */
+  watch(listener: (event: PassingEvent) => void): () => void {
+    const listeners = new Listeners<PassingEvent>()
+    try {
+      for (const table of this.#tables) table.test(true)
+      joinLogGroup(this.#port, prefixes => {
+        for (const event of EVENTS) if (prefixes === 'lost' || prefixes.includes(event)) listeners.notify(event)
+      })
+      this.#logsEvents = true
+      return listeners.add(listener)
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error
+      const timer = setInterval(() => this.#poll(listener), TICK_MS)
+      return () => clearInterval(timer)
+    }
+  }
+
+  #poll(listener: (event: PassingEvent) => void): void {
+    try {
+      for (const table of this.#tables) for (const event of table.pollEvents()) listener(event)
+    } catch {
+      listener('held') // the listener then reads the set itself, and reports the error
+    }
   }
 
   held(): LinkAddress[] {

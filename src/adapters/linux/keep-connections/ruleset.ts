@@ -3,6 +3,7 @@
  * and next hops change often, so the rules look them up in sets and maps, and need not be rewritten.
  */
 import { addressBytes, BITS, type Family, parseAddress } from '../../../core/ip/index.ts'
+import type { PassingEvent } from '../../../ports/index.ts'
 import {
   ECHO_ADDRESS_OFFSET,
   EVIDENCE_MS,
@@ -34,6 +35,8 @@ import { type Chain, concatenation, HOOKS, type NftSet, TYPES } from '../nftable
  */
 const LEASE_MS = 70_000
 const MAX_HELD = 65_536
+/** While packets are passed on, the rules say so once in this time. */
+const PASSING_MS = 1000
 
 /**
  * The TTL marks a passed packet and counts its hops: the first node sets it to 192. Hosts begin with 64, 128 or 255, so
@@ -87,13 +90,22 @@ export function setsOf(family: Family): NftSet[] {
     // the interface's index as a mark, which `nft` saves as a number.
     ...['first_hop', 'next_hop'].map(name => ({ name, key: concatenation(TYPES.mark, address), value: address })),
     { name: 'with_clients', ...SEEN_LINKS, timeoutMs: EVIDENCE_MS },
+    { name: 'passing', ...SEEN_LINKS, timeoutMs: PASSING_MS },
     { name: 'output_tested', ...OUTPUT_TESTS },
     { name: 'output_open', ...OUTPUT_TESTS },
     leaseSet(LEASE_MS),
   ]
 }
 
-export function chainsOf(family: Family, port: number, resetsUnknown = true): Chain[] {
+export interface ChainOptions {
+  readonly port: number
+  readonly resetsUnknown: boolean
+  /** The rules log a packet for each event, to the group with the number of the port. That needs the module nft_log. */
+  readonly logsEvents: boolean
+}
+
+export function chainsOf(family: Family, options: ChainOptions): Chain[] {
+  const { port } = options
   const toPort = nft.toPort('udp', port)
   const isProbe = [hasType('echo'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL)]
   const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
@@ -107,7 +119,7 @@ export function chainsOf(family: Family, port: number, resetsUnknown = true): Ch
     { name: 'prerouting', hook: PREROUTING, rules: prerouting },
     { name: 'output', hook: OUTPUT, rules: [[...isForeignProbe, nft.setAddress(family, 'saddr', probeSource)]] },
     { name: 'message', rules: messageRules(family, isProbe) },
-    ...passingChains(family, resetsUnknown),
+    ...passingChains(family, options),
     ...outputTestChains(family, port, probeSource),
   ]
 }
@@ -138,6 +150,7 @@ function outputTestChains(family: Family, port: number, foreign: Uint8Array): Ch
 
 function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rules'] {
   const prober = nft.transport(nft.UDP_HEADER + ECHO_ADDRESS_OFFSET, BITS[family] / 8)
+  const isFromLink = [nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL), nft.isIn(nft.KEYS.interface, 'links')]
   const turnAround = [
     nft.setAddress(family, 'saddr', addressField(family, 'daddr')),
     nft.setAddress(family, 'daddr', prober),
@@ -148,17 +161,27 @@ function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rul
     // The kernel sends a probe back itself, so probes are answered also while the node agent restarts.
     [...isProbe, nft.isIn(nft.KEYS.interface, 'links'), ...turnAround, nft.duplicate(family), drop],
     [hasType('echo'), nft.ttl(family, ON_LINK_TTL - 1, ON_LINK_TTL - 1), accept],
-    [hasType('claim'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL), nft.isIn(nft.KEYS.interface, 'links'), accept],
+    [hasType('claim'), ...isFromLink, accept],
+    [hasType('request'), ...isFromLink, accept],
     [drop],
   ]
 }
 
-function passingChains(family: Family, resetsUnknown: boolean): Chain[] {
+function passingChains(family: Family, { port, resetsUnknown, logsEvents }: ChainOptions): Chain[] {
   const key = nft.KEYS.interfaceAndDestination(family)
   const passTo = (map: string) => [nft.duplicate(family, byName(map)), nft.counter, drop]
+  const report = (event: PassingEvent) => (logsEvents ? [nft.log(port, event)] : [])
+  const isTranslated = [nft.state('established'), nft.protocol('tcp'), nft.translated]
+  const notePassing = [
+    nft.isIn(key, 'moved'),
+    nft.isNotIn(nft.KEYS.interface, 'passing'),
+    nft.store('add', 'passing', nft.KEYS.interface),
+    ...report('passed'),
+  ]
   const service = [
-    // Records that this node has a connection to the address. The node agent tells the other nodes.
-    [nft.state('established'), nft.protocol('tcp'), nft.translated, nft.store('add', byName('held'), key), accept],
+    [...isTranslated, nft.isIn(key, byName('held')), accept],
+    // Records the node's first connection to the address. The node agent tells the other nodes.
+    [...isTranslated, nft.store('add', byName('held'), key), ...report('held'), accept],
     [nft.state('new'), nft.store('update', 'with_clients', nft.KEYS.interface)],
     // Conntrack calls an ACK of an unknown connection `new`. An `invalid` ACK belongs to a known connection, and is
     // only outside its window.
@@ -169,6 +192,7 @@ function passingChains(family: Family, resetsUnknown: boolean): Chain[] {
     [nft.state('invalid'), isPassed(family), drop],
   ]
   const unknown = [
+    notePassing,
     [isPassed(family), goto('passed')],
     [isLeased, nft.isIn(key, 'moved'), nft.setTtl(family, START_TTL), ...passTo('first_hop')],
   ]

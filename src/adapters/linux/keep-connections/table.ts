@@ -1,6 +1,6 @@
 /** The nftables table of one IP family. Each change is one transaction. */
 import { addressBytes, addressFromBytes, type Family } from '../../../core/ip/index.ts'
-import type { LinkAddress, OutputTest, PassingRoute, PassingRules } from '../../../ports/index.ts'
+import type { LinkAddress, OutputTest, PassingEvent, PassingRoute, PassingRules } from '../../../ports/index.ts'
 import {
   byName,
   decodeInterfaces,
@@ -30,8 +30,9 @@ export class PassingTable {
     this.#hasHeldChanged = table.changeCheckOf(byName('held'))
   }
 
-  test(): void {
-    this.#table.test({ sets: setsOf(this.#family), chains: chainsOf(this.#family, this.#port) })
+  test(logsEvents: boolean): void {
+    const chains = chainsOf(this.#family, { port: this.#port, resetsUnknown: true, logsEvents })
+    this.#table.test({ sets: setsOf(this.#family), chains })
   }
 
   leasedRoutes(): PassingRoute[] | undefined {
@@ -46,12 +47,12 @@ export class PassingTable {
     }))
   }
 
-  install(rules: PassingRules): void {
+  install(rules: PassingRules, logsEvents: boolean): void {
     const table = this.#table
     const contents = this.#contentsOf(rules)
     this.#hasAddresses = contents.addresses!.length > 0
     const sets = setsOf(this.#family).map(set => ({ ...set, elements: contents[set.name] }))
-    const chains = chainsOf(this.#family, this.#port, rules.resetsUnknown)
+    const chains = chainsOf(this.#family, { port: this.#port, resetsUnknown: rules.resetsUnknown, logsEvents })
     table.write({ sets, chains }, () => [
       ...table.additions(byName('held'), encodeInterfaces(this.#readHeld())),
       ...table.additions(LEASE, this.#elementsOf(LEASE)),
@@ -62,9 +63,11 @@ export class PassingTable {
     return this.#table.isIntact()
   }
 
-  hasHeldChanged(): boolean {
+  *pollEvents(): Iterable<PassingEvent> {
     // Most clusters use only one IP family.
-    return this.#hasAddresses && this.#hasHeldChanged()
+    if (!this.#hasAddresses) return
+    if (this.#hasHeldChanged()) yield 'held'
+    if (this.#elementsOf('passing').length > 0) yield 'passed'
   }
 
   outputTests(): OutputTest[] {

@@ -1,17 +1,38 @@
-import type { NetworkInterface } from '../../../ports/index.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
+import type { Interfaces, NetworkInterface } from '../../../ports/index.ts'
+import { onReadable } from '../ffi.ts'
 import { NetlinkReader } from './reader.ts'
 
-/**
- * The returned function gives the same array until an interface changes. A read takes a few dozen notifications, so a
- * rare caller needs several. The socket stays open.
- */
-export function interfaceList(reads = 1): () => readonly NetworkInterface[] {
-  const reader = new NetlinkReader()
-  let interfaces = reader.current()
-  return () => {
-    const now = performance.now()
-    for (let count = 0; count < reads; count++) reader.read(now)
-    if (reader.takeChanges(now).length > 0) interfaces = [...reader.current()]
-    return interfaces
+/** Follows the interfaces on the main thread. `current` gives the same array until one changes. The socket stays open. */
+export class InterfaceList implements Interfaces {
+  readonly #reader = new NetlinkReader()
+  readonly #listeners = new Listeners()
+  #current = this.#reader.current()
+  #timer: NodeJS.Timeout | undefined
+
+  constructor() {
+    onReadable(this.#reader.fd, () => this.#read())
+    this.#read()
+  }
+
+  current(): readonly NetworkInterface[] {
+    return this.#current
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  #read(): void {
+    const reader = this.#reader
+    const nowMs = performance.now()
+    reader.read(nowMs)
+    clearTimeout(this.#timer)
+    // After lost notifications the reader lists everything again, in parts.
+    if (reader.readAt < Infinity)
+      this.#timer = setTimeout(() => this.#read(), Math.max(0, reader.readAt - nowMs)).unref()
+    if (reader.takeChanges(nowMs).length === 0) return
+    this.#current = [...reader.current()]
+    this.#listeners.notify()
   }
 }

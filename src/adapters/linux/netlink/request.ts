@@ -91,16 +91,16 @@ function viewOf(bytes: Uint8Array): DataView {
 }
 
 export class NetlinkClient {
-  readonly #fd: number
+  readonly fd: number
   readonly #buffer = Buffer.allocUnsafeSlow(BUFFER_BYTES)
 
   constructor(protocol: number) {
-    this.#fd = socket(AF_NETLINK, SOCK_RAW, protocol)
+    this.fd = socket(AF_NETLINK, SOCK_RAW, protocol)
   }
 
   /** Sends requests that have no answer unless they fail. @throws SystemError that begins with `what` */
   change(what: string, requests: Uint8Array): void {
-    if (requests.length > BUFFER_BYTES) growSendBuffer(this.#fd, requests.length)
+    if (requests.length > BUFFER_BYTES) growSendBuffer(this.fd, requests.length)
     Array.from(this.#exchange(what, requests))
   }
 
@@ -115,12 +115,17 @@ export class NetlinkClient {
   }
 
   close(): void {
-    close(this.#fd)
+    close(this.fd)
   }
 
   *#exchange(what: string, request: Uint8Array): Generator<Uint8Array> {
     while (this.#receive(what) !== undefined); // discards the rest of an answer whose reader stopped early
-    if (send(this.#fd, request, request.length, 0) < 0) throw new SystemError(what, errno())
+    if (send(this.fd, request, request.length, 0) < 0) throw new SystemError(what, errno())
+    yield* this.waiting(what)
+  }
+
+  /** The bodies of the messages that have arrived. @throws SystemError that begins with `what` */
+  *waiting(what: string): Generator<Uint8Array> {
     for (let datagram = this.#receive(what); datagram !== undefined; datagram = this.#receive(what))
       for (let at = 0; at + HEADER <= datagram.length; at += aligned(readUint32(datagram, at))) {
         const type = viewOf(datagram).getUint16(at + 4, LITTLE)
@@ -131,7 +136,7 @@ export class NetlinkClient {
   }
 
   #receive(what: string): Uint8Array | undefined {
-    const length = recv(this.#fd, this.#buffer, this.#buffer.length, MSG_DONTWAIT)
+    const length = recv(this.fd, this.#buffer, this.#buffer.length, MSG_DONTWAIT)
     if (length >= 0) return new Uint8Array(this.#buffer.subarray(0, length))
     if (errno() === ERRNO.EAGAIN) return undefined
     throw new SystemError(what, errno())

@@ -19,7 +19,7 @@ export const FIELDS = {
   cmp: { sreg: 1, op: 2, data: 3 },
   bitwise: { sreg: 1, dreg: 2, length: 3, mask: 4, xor: 5 },
   immediate: { dreg: 1, data: 2 },
-  lookup: { set: 1, sreg: 2, dreg: 3 },
+  lookup: { set: 1, sreg: 2, dreg: 3, flags: 5 },
   dynset: { set: 1, op: 3, sreg: 4 },
   fib: { dreg: 1, result: 2, flags: 3 },
   dup: { address: 1, device: 2 },
@@ -29,6 +29,7 @@ export const FIELDS = {
   redir: {},
   numgen: { dreg: 1, modulus: 2, type: 3 },
   counter: {},
+  log: { group: 1, prefix: 2, queueThreshold: 4 },
 } as const
 
 /** NFT_META_MARK and NFT_CT_MARK have the same number. */

@@ -28,6 +28,7 @@ const NFT_CT_STATUS = 2
 const NFT_PAYLOAD_TRANSPORT_HEADER = 2
 const NFT_PAYLOAD_CSUM_INET = 1
 const NFT_PAYLOAD_L4CSUM_PSEUDOHDR = 1
+const NFT_LOOKUP_F_INV = 1
 const NFT_REJECT_ICMP_UNREACH = 0
 const NFT_REJECT_TCP_RST = 1
 export const IPS_DST_NAT = 0x20
@@ -123,6 +124,11 @@ export const KEYS = {
 /** `KEY @SET` */
 export const isIn = (key: Statement, set: string): Statement => [...key, expression('lookup', { set, sreg: REGISTER })]
 
+/** `KEY != @SET` */
+export function isNotIn(key: Statement, set: string): Statement {
+  return [...key, expression('lookup', { set, sreg: REGISTER, flags: NFT_LOOKUP_F_INV })]
+}
+
 /** `OPERATION @SET { KEY }` */
 export function store(operation: keyof typeof NFT_DYNSET_OPS, set: string, key: Statement): Statement {
   return [...key, expression('dynset', { set, op: NFT_DYNSET_OPS[operation], sreg: REGISTER })]
@@ -184,6 +190,12 @@ export function duplicateToSource(family: Family): Statement {
 
 /** `counter` */
 export const counter: Statement = [expression('counter', {})]
+
+/** `log prefix PREFIX group GROUP queue-threshold 1`. The kernel would otherwise collect packets for a second. */
+export function log(group: number, prefix: string): Statement {
+  const be16 = (value: number) => Uint8Array.of(value >> 8, value & 0xff)
+  return [expression('log', { group: be16(group), prefix, queueThreshold: be16(1) })]
+}
 
 /** `reject with tcp reset` */
 export const reset: Statement = [...protocol('tcp'), expression('reject', { type: NFT_REJECT_TCP_RST })]

@@ -101,7 +101,7 @@ export class AvoidDeadNodes implements Task {
   }
 
   #setDead(dead: ReadonlyMap<string, Failure>): void {
-    const { log, clock, watches } = this.#options
+    const { log, clock, watches, verdictChanges } = this.#options
     const died = [...dead].filter(([node]) => !this.#dead.has(node))
     const returned = [...this.#dead.keys()].filter(node => !dead.has(node))
     const isPauseRuledOut = [...dead].some(([node, now]) => !now.mayBePaused && this.#dead.get(node)?.mayBePaused)
@@ -110,6 +110,7 @@ export class AvoidDeadNodes implements Task {
     this.#dead = dead
     this.#hasBoundFlows ||= died.length > 0 || isPauseRuledOut
     this.#writer.writeNow()
+    verdictChanges.notify()
     if (died.length > 0) watches.testConnection?.()
     if (this.#whyOff() !== undefined) return
     for (const [node, { code: reason }] of died)

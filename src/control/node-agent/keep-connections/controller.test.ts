@@ -1,63 +1,127 @@
 /** When the controller uses the kernel. test/e2e/node-agent shows what the real kernel then does. */
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { setImmediate } from 'node:timers/promises'
+import { nodes, services } from '../../../api/index.ts'
+import { Listeners } from '../../../core/collections/listeners.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { decodeMessage, headerOf, TICK_MS } from '../../../protocols/holders/index.ts'
+import type { PassingEvent } from '../../../ports/index.ts'
+import { decodeMessage, headerOf, type MessageType } from '../../../protocols/holders/index.ts'
+import { encodeClaims, encodeEcho } from '../../../protocols/holders/message.ts'
+import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
+import { FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { KeepConnections } from './controller.ts'
 
 const WEB = parseAddress('192.0.2.200')!
 
-/** An agent that has run for 20 s, and whose calls until then are forgotten. */
+const LINK = {
+  index: 2,
+  name: 'eth0',
+  broadcast: true,
+  addresses: [{ address: parseAddress('192.0.2.1'), length: 24 }],
+}
+
+/** An agent that has run for 20 s, and whose calls until then are forgotten. It hears its own broadcasts. */
 async function idleAgent() {
   const clock = new FakeClock()
+  const events = new Listeners<PassingEvent>()
   const kernel = {
     install: mock.fn(),
     held: mock.fn((): object[] => []),
-    hasHeldChanged: () => false,
+    watch: (listener: (event: PassingEvent) => void) => events.add(listener),
     isIntact: () => true,
     leasedRoutes: () => undefined,
     changeHeld: () => {},
+    connections: async function* () {},
+    testOutput: () => {},
     outputTests: () => [],
+    linksWithClients: () => [],
   }
   const sent: Uint8Array[] = []
-  const addresses = [{ address: parseAddress('192.0.2.1'), length: 24 }]
-  const interfaces = [{ index: 2, name: 'eth0', broadcast: true, addresses }]
-  new KeepConnections({
+  const arrivals = new Listeners<object>()
+  const socket = {
+    send(data: Uint8Array, to: string) {
+      sent.push(data)
+      if (to === '192.0.2.255') clock.after(0, () => arrivals.notify({ data, from: '192.0.2.1' }))
+    },
+    receive: (listener: (datagram: object) => void) => arrivals.add(listener),
+  }
+  const kube = new FakeKube()
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.200' }] } }
+  kube.put(services, { metadata: { name: 'web', namespace: 'default' }, spec: { type: 'LoadBalancer' }, status })
+  const interfaces = new FakeInterfaces()
+  interfaces.set({ ...LINK, carrier: true } as never)
+  const verdictChanges = new Listeners()
+  const agent = new KeepConnections({
     clock,
     kernel,
-    interfaces: () => interfaces,
-    socket: { send: (message: Uint8Array) => sent.push(message), receive: () => {} },
-    services: { synced: true, subscribe: () => {} },
-    nodes: { synced: true, get: () => undefined },
+    interfaces,
+    socket,
+    verdictChanges,
+    lbClass: '',
+    services: kube.informer(services),
+    nodes: kube.informer(nodes),
     network: { setting: () => '1' },
     dataPlane: { current: () => ({ kind: 'netfilter' }) },
     metrics: { gauge: () => ({ set: () => {} }) },
     problems: { update: () => {} },
-  } as never).start()
-  await setImmediate() // for its first search of conntrack
-  clock.advance(20_000)
+  } as never)
+  agent.start()
+  await clock.advanceAsync(21_000, 250)
+  assert.equal(agent.ready(), true)
   kernel.install.mock.resetCalls()
   kernel.held.mock.resetCalls()
   sent.length = 0
-  return { clock, kernel, sent }
+  const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
+  return { clock, kernel, kube, events, arrivals, interfaces, verdictChanges, sent, hasSent }
 }
 
-test('an idle agent renews its lease, but writes no rule and decodes no set', async () => {
-  const { clock, kernel, sent } = await idleAgent()
-  clock.advance(30_000)
+test('an idle agent wakes only to renew its lease, and writes no rule and decodes no set', async () => {
+  const { clock, kernel, hasSent } = await idleAgent()
+  const timers = mock.method(clock, 'after')
+  clock.advance(20_000)
   assert.deepEqual([kernel.install.mock.callCount(), kernel.held.mock.callCount()], [0, 0])
-  assert.ok(sent.some(message => message.join() === headerOf('renewal').join()))
+  assert.equal(timers.mock.callCount(), 2)
+  assert.ok(hasSent('renewal'))
 })
 
-test('an idle agent claims the address of a first connection in the next tick', async () => {
-  const { clock, kernel, sent } = await idleAgent()
+test('an idle agent claims the address of a first connection at once', async () => {
+  const { clock, kernel, events, sent } = await idleAgent()
   kernel.held.mock.mockImplementation(() => [{ index: 2, address: WEB }])
-  kernel.hasHeldChanged = () => true
-  clock.advance(TICK_MS)
+  events.notify('held')
+  clock.advance(1)
   assert.deepEqual(decodeMessage(sent[0]!, 'ipv4'), { type: 'claim', addresses: [WEB] })
 })
+
+test('an idle agent writes the rules for a new Service at once', async () => {
+  const { clock, kernel, kube } = await idleAgent()
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.201' }] } }
+  kube.put(services, { metadata: { name: 'dns', namespace: 'default' }, spec: { type: 'LoadBalancer' }, status })
+  await clock.advanceAsync(2, 1)
+  assert.equal(kernel.install.mock.calls[0]!.arguments[0].addresses.length, 2)
+})
+
+type Agent = Awaited<ReturnType<typeof idleAgent>>
+const EVENTS: Record<string, (agent: Agent) => void> = {
+  'a packet is passed on': ({ events }) => events.notify('passed'),
+  "the speaker's verdicts change": ({ verdictChanges }) => verdictChanges.notify(),
+  'the link returns': ({ interfaces, clock }) => {
+    interfaces.set({ ...LINK, carrier: false } as never)
+    clock.advance(1)
+    interfaces.set({ ...LINK, carrier: true } as never)
+  },
+}
+for (const [name, happen] of Object.entries(EVENTS))
+  test(`an idle agent asks a holder for its claims when ${name}`, async () => {
+    const agent = await idleAgent()
+    agent.arrivals.notify({ data: encodeClaims([WEB])[0], from: '192.0.2.2' })
+    agent.arrivals.notify({ data: encodeEcho(WEB, 'foreign'), from: '192.0.2.2' })
+    agent.clock.advance(2000)
+    assert.equal(agent.hasSent('request'), false)
+    happen(agent)
+    agent.clock.advance(1000)
+    assert.equal(agent.hasSent('request'), true)
+  })
 
 test('an idle agent writes removed rules again within 10 s', async () => {
   const { clock, kernel } = await idleAgent()

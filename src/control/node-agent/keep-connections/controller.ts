@@ -1,9 +1,11 @@
 /** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
 import type { NodeResource } from '../../../api/index.ts'
+import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, sameAddress } from '../../../core/ip/index.ts'
 import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
 import {
   type DatagramSocket,
+  type Interfaces,
   KEEP_CONNECTIONS_METRICS,
   type LinkAddress,
   type NetworkInterface,
@@ -14,7 +16,7 @@ import {
   type Task,
   type TrackedConnection,
 } from '../../../ports/index.ts'
-import { headerOf, TICK_MS } from '../../../protocols/holders/index.ts'
+import { headerOf, PERIOD_MS, TICK_MS } from '../../../protocols/holders/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { ServiceAddresses } from '../addresses.ts'
 import type { FeatureOptions } from '../feature.ts'
@@ -29,7 +31,7 @@ export interface KeepConnectionsOptions extends FeatureOptions {
   readonly kernel: PassingKernel
   readonly network: Pick<NodeNetwork, 'setting' | 'routeTo'>
   /** Gives the same array until an interface changes. */
-  readonly interfaces: () => readonly NetworkInterface[]
+  readonly interfaces: Interfaces
   readonly socket: DatagramSocket
   readonly port: number
   readonly portProbe: PortProbe
@@ -42,14 +44,10 @@ const op = 'keepConnections'
  * on, by renewing their lease. The node's speaker waits for that.
  */
 const LISTEN_TICKS = 8
-/** How often the lease is renewed, and the rules are written again if another program has removed them. */
-const RESYNC_TICKS = 40
-const RELEASE_TICKS = 240
-/**
- * The set of addresses with connections is polled, because the kernel does not report additions. A large set is read
- * less often: on average, this many elements in a tick.
- */
-const HELD_PER_TICK = 250
+/** So many periods lie between two comparisons of this node's claims with its connections. */
+const RELEASE_PERIODS = 6
+/** With many Services a step takes long. The pause after it is so many times as long. */
+const PAUSE_FACTOR = 4
 const RETRY_MS = 2000
 
 export class KeepConnections implements Task {
@@ -70,17 +68,20 @@ export class KeepConnections implements Task {
   #off: Problem | undefined
   #ticks = 0
   #leaseTick = LISTEN_TICKS
-  #heldTick = 0
-  #claimCount = 0
+  #periods = 0
+  /** When the next tick may be, when the period ends, and when the next step may be. */
+  #tickMs = 0
+  #periodMs = 0
+  #earliestMs = 0
   #areClaimsOutdated = true
   #failure: string | undefined
-  #unsubscribe = () => {}
+  readonly #subscriptions = new Subscriptions()
 
   constructor(options: KeepConnectionsOptions) {
     const { clock, socket, port, kernel } = options
     this.#options = options
     this.#dataPlane = options.dataPlane.current()
-    this.#alarm = new Alarm(clock, () => this.#poll())
+    this.#alarm = new Alarm(clock, () => this.#run())
     this.#links = new Links({ socket, port, kernel, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
     this.#silentHolders = new SilentHolders(options)
@@ -88,15 +89,31 @@ export class KeepConnections implements Task {
   }
 
   start(): void {
-    const { services, lbClass, socket } = this.#options
-    this.#unsubscribe = this.#services.follow(services, lbClass)
-    socket.receive(datagram => this.#links.receive(datagram))
-    this.#poll()
+    const { services, nodes, lbClass, socket, kernel, interfaces, verdictChanges } = this.#options
+    const wake = () => this.#wake()
+    this.#subscriptions.add(
+      this.#services.follow(services, lbClass, wake),
+      interfaces.subscribe(wake),
+      kernel.watch(event => {
+        if (event === 'held') this.#areClaimsOutdated = true
+        else for (const { holders } of this.#links.all) holders.checkHolders()
+        wake()
+      }),
+      verdictChanges.add(() => {
+        for (const { holders } of this.#links.all) holders.exchangeClaims()
+        wake()
+      }),
+    )
+    socket.receive(datagram => {
+      this.#links.receive(datagram)
+      wake()
+    })
+    void Promise.all([services.whenSynced(), nodes.whenSynced()]).then(wake)
   }
 
   async stop(): Promise<void> {
     const { socket } = this.#options
-    this.#unsubscribe()
+    this.#subscriptions.end()
     this.#alarm.set(undefined)
     this.#silentHolders.update([])
     await socket.close()
@@ -112,49 +129,78 @@ export class KeepConnections implements Task {
     return await this.#held.count()
   }
 
-  #poll(): void {
-    const { clock, services, nodes } = this.#options
-    this.#alarm.set(clock.monotonic() + TICK_MS)
+  #wake(): void {
+    const { services, nodes } = this.#options
     // The rules of the previous process keep working until the caches are complete.
-    if (!services.synced || !nodes.synced) return
+    if (this.#subscriptions.isActive && services.synced && nodes.synced) this.#alarm.set(this.#earliestMs)
+  }
+
+  #run(): void {
+    const { clock, problems } = this.#options
+    const startMs = clock.monotonic()
     try {
-      this.#tick()
-      this.#ticks++
+      this.#step(startMs)
       this.#failure = undefined
+      const endMs = clock.monotonic()
+      this.#earliestMs = endMs + Math.min(TICK_MS, PAUSE_FACTOR * (endMs - startMs))
+      this.#alarm.set(Math.min(this.#periodMs, this.#firewall.nextMs, this.#needsTicks() ? this.#tickMs : Infinity))
     } catch (error) {
       this.#failure = `cannot install the rules: ${(error as Error).message}`
-      this.#options.problems.update([{ code: 'kernelError', message: this.#failure }])
-      this.#alarm.set(clock.monotonic() + RETRY_MS)
+      problems.update([{ code: 'kernelError', message: this.#failure }])
+      this.#earliestMs = clock.monotonic() + RETRY_MS
+      this.#wake()
     }
   }
 
-  /** Most ticks find no change, and then compute and write nothing. */
-  #tick(): void {
-    const ticks = this.#ticks
-    const isResync = ticks % RESYNC_TICKS === 0
-    const isOutdated = this.#hasInputChanged() || (isResync && this.#hasNodeChanged())
+  #needsTicks(): boolean {
+    return this.#ticks <= this.#leaseTick || this.#links.all.some(({ holders }) => holders.needsTicks)
+  }
+
+  /** Does what has become due. At the end of each period it also repairs the rules and renews their lease. */
+  #step(nowMs: number): void {
+    const isFirst = this.#ticks === 0
+    const hasPeriodEnded = nowMs >= this.#periodMs
+    const isOutdated = this.#hasInputChanged() || (hasPeriodEnded && this.#hasNodeChanged())
     if (isOutdated) this.#readNode()
-    if (ticks === 0) this.#restore()
-    if (ticks >= this.#heldTick) this.#updateClaims()
+    if (isFirst) this.#restore()
+    if (this.#areClaimsOutdated) this.#updateClaims()
 
     const links = this.#links.all
-    for (const { holders } of links) holders.tick()
-    this.#firewall.tick(links)
+    const wasLeased = this.#ticks > this.#leaseTick
+    if (nowMs >= this.#tickMs && this.#needsTicks()) this.#tick(nowMs)
+    if (hasPeriodEnded) this.#endPeriod(nowMs)
+    this.#firewall.act(links, nowMs)
     this.#silentHolders.update(links)
 
     const changedLinks = links.filter(({ holders }) => holders.takeChange())
     const hasChanged = isOutdated || changedLinks.length > 0
     if (hasChanged) this.#install()
-    if (hasChanged || isResync) this.#reportProblems()
-    if (hasChanged || isResync || ticks === this.#leaseTick) this.#renewLease()
-    if (ticks % RELEASE_TICKS === 0) void this.#compareHeld()
+    if (hasChanged || hasPeriodEnded) this.#reportProblems()
+    if (hasChanged || hasPeriodEnded || !wasLeased) this.#renewLease()
+    if (hasPeriodEnded && this.#periods++ % RELEASE_PERIODS === 0) void this.#compareHeld(isFirst)
+  }
+
+  #tick(nowMs: number): void {
+    this.#tickMs = nowMs + TICK_MS
+    this.#ticks++
+    for (const { holders } of this.#links.all) holders.tick()
+  }
+
+  #endPeriod(nowMs: number): void {
+    this.#periodMs = nowMs + PERIOD_MS
+    this.#tickMs = Math.max(this.#tickMs, nowMs + TICK_MS) // this node first has to hear its own claims
+    for (const { holders } of this.#links.all) holders.endPeriod()
   }
 
   #hasInputChanged(): boolean {
-    return this.#failure !== undefined || this.#services.hasChanged || this.#options.interfaces() !== this.#interfaces
+    return (
+      this.#failure !== undefined ||
+      this.#services.hasChanged ||
+      this.#options.interfaces.current() !== this.#interfaces
+    )
   }
 
-  /** Looks for the changes that cost too much to look for in every tick. */
+  /** Looks for the changes that cost too much to look for in every step. */
   #hasNodeChanged(): boolean {
     const { kernel, dataPlane, network, nodes, node } = this.#options
     const { message, cni } = dataPlane.current()
@@ -172,7 +218,7 @@ export class KeepConnections implements Task {
     this.#node = nodes.get({ name: node })
     this.#pods = new PodNetwork(this.#node)
     this.#addresses = new Map(this.#services.take().map(address => [address.value, address]))
-    this.#interfaces = interfaces()
+    this.#interfaces = interfaces.current()
     this.#dataPlane = dataPlane.current()
     this.#off = whyOff(this.#dataPlane, network)
     this.#links.update(this.#off ? [] : this.#interfaces, address => this.#pods.isInRange(address))
@@ -190,14 +236,10 @@ export class KeepConnections implements Task {
   }
 
   #updateClaims(): void {
-    if (this.#options.kernel.hasHeldChanged() || this.#areClaimsOutdated) {
-      const claims = this.#claims()
-      for (const link of this.#links.all)
-        link.holders.hold(claims.filter(claim => isOn(link, claim)).map(claim => claim.address))
-      this.#claimCount = claims.length
-      this.#areClaimsOutdated = false
-    }
-    this.#heldTick = this.#ticks + this.#claimCount / HELD_PER_TICK
+    const claims = this.#claims()
+    for (const link of this.#links.all)
+      link.holders.hold(claims.filter(claim => isOn(link, claim)).map(claim => claim.address))
+    this.#areClaimsOutdated = false
   }
 
   /** The addresses to which this node has connections. If the CNI hides its connections, that may be any address. */
@@ -227,7 +269,7 @@ export class KeepConnections implements Task {
 
   #renewLease(): void {
     const { socket, port } = this.#options
-    if (this.#ticks < this.#leaseTick) return
+    if (this.#ticks <= this.#leaseTick) return
     for (const loopback of ['127.0.0.1', '::1']) socket.send(headerOf('renewal'), loopback, port)
   }
 
@@ -235,14 +277,15 @@ export class KeepConnections implements Task {
    * Withdraws the claims for addresses to which this node no longer has connections. That needs a search of conntrack.
    * It is skipped for an address that no other node claims, because no packets are passed for it anyway.
    */
-  async #compareHeld(): Promise<void> {
+  async #compareHeld(isFirst: boolean): Promise<void> {
     const { kernel, log } = this.#options
     const shared = new Set(this.#routes.map(({ address }) => address.value))
     const mayEnd = ({ value }: Address) => shared.has(value) || !this.#addresses.has(value)
     try {
-      if (this.#ticks === 0) await this.#held.adopt([...this.#addresses.values()], this.#indexes())
+      if (isFirst) await this.#held.adopt([...this.#addresses.values()], this.#indexes())
       else await this.#held.release(kernel.held().filter(({ address }) => mayEnd(address)))
       this.#areClaimsOutdated = true
+      this.#wake()
     } catch (error) {
       log.warn({ op, error, msg: "cannot compare this node's claims with its connections" })
     }

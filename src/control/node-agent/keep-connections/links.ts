@@ -77,7 +77,10 @@ export class Links {
     const { socket, port, isService, kernel } = this.#options
     const { index, name } = device
     const known = this.all.find(link => link.device.index === index && sameAddress(link.own, own))
-    if (known?.device.name === name) return { ...known, device }
+    if (known?.device.name === name) {
+      if (device.carrier && !known.device.carrier) known.holders.exchangeClaims()
+      return { ...known, device }
+    }
     const broadcast = { ...own, value: prefixRange(prefixOf(own, length)).last }
     const textOf = (to: Address | undefined) =>
       own.family === 'ipv4' ? formatAddress(to ?? broadcast) : `${to ? formatAddress(to) : ALL_NODES}%${name}`

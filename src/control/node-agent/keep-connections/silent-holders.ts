@@ -34,7 +34,7 @@ export class SilentHolders {
     )
   }
 
-  /** Call it in every tick. */
+  /** Call it in every step. */
   update(links: readonly Link[]): void {
     if (this.#silent.size === 0 && !links.some(({ holders }) => holders.hasOverduePeer)) return
     this.#silent = new Map()

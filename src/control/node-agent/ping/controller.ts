@@ -6,7 +6,7 @@ import type { BGPAdvertisementResource, IPAddressPoolResource, NodeResource } fr
 import { Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Address } from '../../../core/ip/index.ts'
 import type { KubeObject } from '../../../core/kubernetes/object.ts'
-import type { Informer, NetworkInterface, PingKernel, Task } from '../../../ports/index.ts'
+import type { Informer, Interfaces, PingKernel, Task } from '../../../ports/index.ts'
 import { changesAddresses } from '../../shared/cluster-use/index.ts'
 import type { FeatureOptions } from '../feature.ts'
 import { RuleWriter } from '../rule-writer.ts'
@@ -14,7 +14,7 @@ import { planPing } from './rules.ts'
 
 export interface PingOptions extends FeatureOptions {
   readonly kernel: PingKernel
-  readonly interfaces: () => readonly NetworkInterface[]
+  readonly interfaces: Pick<Interfaces, 'current'>
   /** Only their addresses are read. */
   readonly allNodes: Informer<NodeResource>
   readonly pools: Informer<IPAddressPoolResource>
@@ -75,7 +75,7 @@ export class Ping implements Task {
         advertisements: advertisements.list(),
         node: nodes.get({ name: node }),
         allNodes: allNodes.list(),
-        interfaces: interfaces(),
+        interfaces: interfaces.current(),
         hasDirectRoute: address => kernel.hasDirectRoute(address),
         lbClass,
       })

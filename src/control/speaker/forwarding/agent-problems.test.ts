@@ -19,12 +19,12 @@ test("each change of the agent's problems is published once, and another program
     metrics,
     clock,
   }).start()
-  await clock.advanceAsync(20_000, 1000)
+  await clock.advanceAsync(61_000, 1000)
   body = BLOCKED
-  await clock.advanceAsync(20_000, 1000)
+  await clock.advanceAsync(61_000, 1000)
   assert.match([...metrics.series.keys()].join(), /^metallb_speaker_node_agent_problem\{.*reason="portBlocked"/)
   body = '[{"status":"ok"}]'
-  await clock.advanceAsync(20_000, 1000)
+  await clock.advanceAsync(61_000, 1000)
   assert.deepEqual(published, ['[]', BLOCKED, undefined])
   assert.equal(metrics.series.size, 0)
 })

@@ -15,7 +15,7 @@ export interface AgentProblemsOptions {
   readonly clock: Clock
 }
 
-/** The pause doubles while no agent answers, because most nodes have none. */
+/** The pause doubles while the answer stays the same. No traffic depends on it: it only feeds reports and alerts. */
 const PAUSE_MS = { first: 5000, last: 60_000 } as const
 
 export class AgentProblems implements Task {
@@ -45,8 +45,9 @@ export class AgentProblems implements Task {
     const result = await get({ address: parseAddress('127.0.0.1')!, port }, AGENT_PROBLEMS_PATH)
     if (this.#isStopped) return
     const problems = 'body' in result ? parseAgentProblems(result.body) : undefined
-    if (JSON.stringify(problems) !== JSON.stringify(this.#problems)) this.#publish(problems)
-    this.#pauseMs = problems === undefined ? Math.min(2 * this.#pauseMs, PAUSE_MS.last) : PAUSE_MS.first
+    const hasChanged = JSON.stringify(problems) !== JSON.stringify(this.#problems)
+    if (hasChanged) this.#publish(problems)
+    this.#pauseMs = hasChanged ? PAUSE_MS.first : Math.min(2 * this.#pauseMs, PAUSE_MS.last)
     this.#alarm.set(clock.monotonic() + this.#pauseMs)
   }
 
