@@ -63,12 +63,12 @@ const verdicts: [
     /^kubectl/,
   ],
   [
-    'the unknown before a warning',
+    'a warning before what was not checked',
     () => aboutService({ ...probed({}, { answers: [] }), ...noSpeaker }),
     'unknown',
-    'l2-answer',
-    /^no speaker could/,
-    /^$/,
+    'installation',
+    /^no speaker runs on n3/,
+    /^kubectl/,
   ],
   [
     'a failure before the unknown',

@@ -2,6 +2,7 @@ import { type ExplainOptions, explainService } from '../explain/index.ts'
 import { type Cluster, unreadTexts } from '../source/index.ts'
 import { outsideOf } from './causes/outside.ts'
 import {
+  addressesOf,
   type ConfigSubject,
   type Gathered,
   type NodeSubject,
@@ -50,18 +51,14 @@ export function diagnoseService(
     path: routeOf(subject),
   }
   const { verdict } = diagnosis
-  if (verdict.status !== 'pass') return diagnosis
   const served = howServed(subject)
+  if (verdict.status === 'unknown' && !verdict.candidates && !served && addressesOf(subject).length > 0)
+    return { ...diagnosis, verdict: { ...verdict, outside: outsideOf(subject) } }
+  if (verdict.status !== 'pass') return diagnosis
   if (served !== undefined) return { ...diagnosis, verdict: pass('no problem was found', { cause: served }) }
   if (probes === undefined) return diagnosis
-  return {
-    ...diagnosis,
-    verdict: {
-      ...verdict,
-      fix: `if a client gets no answer, ${realClientAdvice(subject)}`,
-      outside: outsideOf(subject),
-    },
-  }
+  const fix = `if a client gets no answer, ${realClientAdvice(subject)}`
+  return { ...diagnosis, verdict: { ...verdict, fix, outside: outsideOf(subject) } }
 }
 
 /** The checks that concern every Service. */
@@ -89,7 +86,9 @@ function diagnosisOf(subject: string, cluster: Cluster, find: Parameters<typeof 
   const verdict = verdictOf(checks)
   // A finding that is only a warning by itself may be the cause of a failure in a later phase.
   const statusOf = (phase: Phase) =>
-    phase === verdict.phase ? verdict.status : statusOfPhase(checks.filter(check => check.phase === phase))
+    phase === verdict.phase && verdict.effects
+      ? verdict.status
+      : statusOfPhase(checks.filter(check => check.phase === phase))
   const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))
   return { subject, verdict, phases, checks: withEffectsMarked(checks), unread: unreadTexts(cluster) }
 }

@@ -22,7 +22,6 @@ import type {
 } from '../../speaker-api/index.ts'
 import { type Explained, type Explanation, membersOf } from '../explain/index.ts'
 import { type Answers, type Cluster, podsOf, type Silent } from '../source/index.ts'
-import { apiServerAdvice } from './causes/advice.ts'
 import type { Probes } from './collect/probers.ts'
 import type { Evidence, LoggedError } from './evidence.ts'
 import { type Details, type Finding, quoted, skipped, unknown, warn } from './finding.ts'
@@ -232,27 +231,17 @@ export function notProbed(subject: ServiceSubject): Finding {
   if (subject.probes === undefined) return notQueried(subject, 'only the speakers of a running cluster can test it')
   const [first] = subject.probes.silent
   if (first === undefined) return unconfirmed('no speaker could be queried for a test', subject)
+  if (first.isUnreachable) return skipped('it was not tested', { isUntested: true })
   const why = lacksNetRaw(speakerOn(first.node, subject.cluster))
     ? 'its container lacks the capability NET_RAW'
     : quoted(first.error)
-  return unknown(`the speaker on ${first.node} did not test it`, { cause: why, ...refusalIn(subject) })
+  return unconfirmed(`the speaker on ${first.node} did not test it`, subject, { cause: why })
 }
 
-/** The finding of a check that needs a silent speaker. A speaker without the API server cannot authorize the user. */
-export function unconfirmed(summary: string, subject: ServiceSubject, details: Details = {}): Finding {
-  const cut = announcingNodes(subject).find(node => complaintsOn(node, subject).length > 0)
-  if (cut === undefined) return unknown(summary, { ...details, ...refusalIn(subject) })
-  return unknown(summary, {
-    cause: `the one on ${cut} does not reach the API server`,
-    ...details,
-    fix: apiServerAdvice(cut),
-  })
-}
-
-/** Cause and remedy, if the speakers refuse every query. */
-function refusalIn({ answers }: Gathered): Details {
+/** The finding of a check that needs a silent speaker, with cause and remedy if the speakers refuse every query. */
+export function unconfirmed(summary: string, { answers }: Gathered, details: Details = {}): Finding {
   const refusing = answers.silent.find(({ fix }) => fix !== undefined)
-  return refusing === undefined ? {} : { cause: refusing.error, fix: refusing.fix }
+  return unknown(summary, { ...details, ...(refusing && { cause: refusing.error, fix: refusing.fix }) })
 }
 
 /** The remedy for a failed query of a speaker, if one is known. */
@@ -269,11 +258,6 @@ export function lacksNetRaw(pod: PodResource | undefined): boolean {
   const context = pod?.spec?.containers?.find(({ name }) => name === 'speaker')?.securityContext
   const covers = (names: readonly string[] = []) => names.some(name => /^(CAP_)?(ALL|NET_RAW)$/i.test(name))
   return !context?.privileged && covers(context?.capabilities?.drop) && !covers(context?.capabilities?.add)
-}
-
-/** What the node's speaker has logged about requests to the API server. */
-export function complaintsOn(node: string, { cluster, clues }: Known): readonly LoggedError[] {
-  return errorsLoggedBy(speakerOn(node, cluster)?.metadata.name ?? '', clues)
 }
 
 export function errorsLoggedBy(pod: string, clues: Evidence = {}): readonly LoggedError[] {

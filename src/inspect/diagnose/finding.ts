@@ -53,8 +53,6 @@ export interface Details {
   readonly candidates?: readonly Candidate[]
   /** Something did not happen in time, and nothing says why. */
   readonly isTimeout?: boolean
-  /** The node as a whole is known to be at fault, which outranks the `candidates` of other findings about it. */
-  readonly isNodeFault?: true
   /** The finding's place on the path of packets. */
   readonly breaks?: Span
   /** The check was skipped although it applies to the Service. */

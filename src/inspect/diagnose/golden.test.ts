@@ -112,7 +112,7 @@ test('with long names a problem fits a screen, and a healthy answer has 12 lines
     const diagnosis = diagnose(withLongNames(recordingOf(name)))
     const lines = linesOf(diagnosis, { width })
     const phasesEnd = diagnosis.verdict.outside ? lines.lastIndexOf('') : lines.length
-    const isLong = phasesEnd > (diagnosis.verdict.status === 'pass' ? 12 : 24) || lines.length - phasesEnd > 30
+    const isLong = phasesEnd > (diagnosis.verdict.status === 'pass' ? 12 : 24) || lines.length - phasesEnd > 16
     return isLong || lines.some(line => line.length > width)
   })
   assert.deepEqual(tooLarge, [])

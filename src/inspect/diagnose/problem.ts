@@ -56,6 +56,8 @@ export interface Problem<Code extends string = string> extends Finders {
   readonly breaks?: Span
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
   readonly sparesTraffic?: true
+  /** Even as a warning it fails some clients. That goes without saying if it `breaks` hops or `affects` the client. */
+  readonly breaksClients?: true
 }
 
 /** What a check says if none of its problems is found: that it passes, or why it was not made. */

@@ -1,4 +1,4 @@
-/** What is left to test when everything inside the cluster works: the client and the router. */
+/** What is left to test when no cause is found in the cluster: the application, the client and the router. */
 import { DNS_PORT } from '../../../control/speaker/probe/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import { internalAddresses } from '../collect/probers.ts'
@@ -10,27 +10,27 @@ import {
   type ServiceSubject,
   sourceRanges,
 } from '../facts.ts'
-import { returnedTrips } from '../path/clients.ts'
+import { capturedConnections, returnedTrips } from '../path/clients.ts'
 import { macOfAddress, protocolOf } from '../path/neighbor-answers.ts'
 import { notPassedOn } from './communities.ts'
 
-/** A line for each test, with the values to expect and the command that shows them. */
+/** A line for each test, the likeliest cause first, with the values to expect and the command that shows them. */
 export function outsideOf(subject: ServiceSubject): string[] {
   const ranges = sourceRanges(subject)
   const limited = `only clients in ${ranges.join(', ')} are let in (loadBalancerSourceRanges): test one with --client`
   // The reply to a ping has taken the client's path, so only what depends on protocol and port remains.
   const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
   const sameHost = 'the host that has answered the client must be the Service, and no other with its address'
+  if (capturedConnections(subject).length > 0) return [application(subject)]
   const areAllPortsTried = subject.clientConnections?.length === subject.service.spec?.ports?.length
   if (hasClientConnected(subject) && areAllPortsTried)
-    return [...(isReached ? [] : [sameHost, largePackets(subject)]), application(subject)]
+    return [application(subject), ...(isReached ? [] : [sameHost, largePackets(subject)])]
   return [
-    ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
-    ...(isReached
-      ? []
-      : [...neighborEntries(subject), ...routes(subject), ...limitsOfRoute(subject), ...pathOfClient(subject)]),
-    ...filtersByPort(subject),
     application(subject),
+    ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
+    ...(isReached ? [] : [...routes(subject), ...limitsOfRoute(subject), ...neighborEntries(subject)]),
+    ...filtersByPort(subject),
+    ...(isReached ? [] : pathOfClient(subject)),
   ]
 }
 

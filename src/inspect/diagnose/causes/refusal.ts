@@ -35,15 +35,15 @@ export const LABELS_AND_CONDITIONS: Partial<Record<ReasonCode, string>> = {
 }
 
 /**
- * Nodes have these in a healthy cluster too, the least telling last. kubeadm gives the label to the control plane. The
- * cause is on the node that was elected, or has the endpoint.
+ * Nodes have these in a healthy cluster too. The reason of the node that came closest to announcing is first, so a node
+ * that no advertisement selects counts only if none is selected. kubeadm gives the label to the control plane.
  */
 const ORDINARY: readonly ReasonCode[] = [
   'nodeLabeledExcludeBalancers',
-  ...NOT_SELECTED,
-  'noLocalEndpoints',
   'cannotServeSharer',
+  'noLocalEndpoints',
   'electionLost',
+  ...NOT_SELECTED,
 ]
 
 /** With one of these a node would not announce the Service even if it were in order, so its state is not the cause. */

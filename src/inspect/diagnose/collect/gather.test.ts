@@ -309,6 +309,13 @@ async function verdictIn(live: FakeLiveCluster) {
   return diagnosis.verdict
 }
 
+const UNFINISHED = 'unknown: no problem was found in what was checked'
+
+async function summaryIn(live: Parameters<typeof verdictIn>[0]): Promise<string> {
+  const { status, summary } = await verdictIn(live)
+  return `${status}: ${summary}`
+}
+
 test('if test packets are not sent in time, the verdict is unknown', async () => {
   const { live, asked } = running()
   assert.equal((await verdictIn(live)).status, 'pass')
@@ -317,8 +324,7 @@ test('if test packets are not sent in time, the verdict is unknown', async () =>
     if (path.includes('via=')) throw new KubeError('NETWORK', 'no answer')
     return podAnswer(pod, path)
   }
-  const { status, problem } = await verdictIn(live)
-  assert.deepEqual([status, problem], ['unknown', 'testUnfinished'])
+  assert.equal(await summaryIn(live), UNFINISHED)
   assert.match(asked('speaker-n2').at(-1)!, /via=/, 'a speaker that has timed out is not queried again')
 })
 
@@ -342,7 +348,7 @@ test('the verdict is unknown if the senders refuse the probe, or give up waiting
       if (isRefused && path.includes('connect=none')) throw new KubeError('FORBIDDEN', 'refused')
       return path.includes('via=') ? { node: 'n2', attempts: [], unresolved: [IP] } : podAnswer(pod, path)
     }
-    assert.equal((await verdictIn(live)).problem, 'testUnfinished')
+    assert.equal(await summaryIn(live), UNFINISHED)
   }
 })
 

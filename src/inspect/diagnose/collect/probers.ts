@@ -9,7 +9,7 @@ import type { RoundTrip } from '../path/round-trips.ts'
 /** The results of the speakers' probes. */
 export interface Probes {
   readonly answers: readonly ProbeAnswer[]
-  readonly silent: readonly { readonly node: string; readonly error: string }[]
+  readonly silent: readonly Silent[]
   /** Speakers that have refused a later test, or not finished it. */
   readonly unfinished?: Probes['silent']
   /** Nodes on which eBPF programs move packets past the places where a trace sees them. */

@@ -87,7 +87,9 @@ export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
       },
     ],
   }
-  const unseen = HOPS.filter(hop => mayEndAt(loss, hop))
+  // If it is not known whether clients suffer, the likeliest cause is a Pod that treats the nodes differently.
+  const unseen = [...new Set<Hop>(loss.status === 'unknown' ? ['podReply', ...HOPS] : HOPS)]
+    .filter(hop => mayEndAt(loss, hop))
     .flatMap(hop => suspects[hop] ?? [])
     .flatMap(suspect => suspect || [])
   return [...closedPolicies(loss, subject), ...unseen]

@@ -76,7 +76,7 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
     'controllerDown',
     ['addressNotAssigned'],
   ],
-  ['among warnings the first', ['warn statusDiffers', 'warn controllerLate', 'warn apiServerSlow'], 'statusDiffers'],
+  ['among warnings the first', ['warn statusDiffers', 'warn mtusDiffer'], 'statusDiffers'],
   [
     'what passes explains nothing',
     ['pass noSpeaker', 'skipped crdsMissing', 'fail notAnnounced', 'fail endpointClosed'],
@@ -106,6 +106,17 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
     'frrDown',
     ['sessionNotStarted'],
   ],
+  [
+    'a warning that breaks clients comes before a failure that spares them',
+    ['fail webhookUnreachable', 'warn onlyRouted'],
+    'onlyRouted',
+    undefined,
+    ['webhookUnreachable'],
+  ],
+  ['and before other warnings', ['warn speakerDown n2', 'warn dnsUnanswered n1'], 'dnsUnanswered'],
+  ['and before what is not known', ['unknown clientNotSeen', 'warn udpNotExposed'], 'udpNotExposed'],
+  ['a slow API server comes after other warnings', ['warn apiServerSlow', 'warn bfdDown n1'], 'bfdDown'],
+  ['a test that has timed out is never the headline', ['unknown testUnfinished', 'warn bfdDown n1'], 'bfdDown'],
   ['a warning explains nothing by default', ['warn versionsDiffer', 'fail notAnnounced'], 'notAnnounced'],
 ]
 for (const [name, checks, cause, effects, others] of cases)
@@ -115,11 +126,11 @@ for (const [name, checks, cause, effects, others] of cases)
     assert.equal(verdict.phase, PROBLEMS.get(cause)!.phase)
   })
 
-test('a known fault of a node outranks only guesses, and only those about that node', () => {
-  const known: Check = { ...checkOf('warn speakerNotReady n1'), isNodeFault: true }
+test('a complaint about a node outranks only guesses, and only those about that node', () => {
+  const known = checkOf('warn speakerSilent n1')
   const guess = (text: string) => ({ ...checkOf(text), candidates: [{ cause: 'a filter', test: 'it has a rule' }] })
   const headlineWith = (failure: Check) => verdictOf([known, failure]).problem
-  assert.equal(headlineWith(guess('fail silentNodeDrops n1')), 'speakerNotReady')
+  assert.equal(headlineWith(guess('fail silentNodeDrops n1')), 'speakerSilent')
   assert.equal(headlineWith(guess('fail silentNodeDrops n2')), 'silentNodeDrops')
   assert.equal(headlineWith(guess('fail endpointClosed n1')), 'endpointClosed')
   assert.equal(headlineWith(checkOf('fail arpFiltered n1')), 'arpFiltered')

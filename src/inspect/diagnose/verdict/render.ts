@@ -3,7 +3,7 @@ import { sentence, shortList } from '../../../core/text/words.ts'
 import type { Diagnosis } from '../diagnose.ts'
 import { type Phase, type Status, sentenceOf } from '../finding.ts'
 import type { Stop } from '../path/route.ts'
-import type { Check, Verdict } from './rank.ts'
+import { type Check, isUnfinished, problemsAmong, type Verdict } from './rank.ts'
 
 export interface Line {
   readonly status?: Status
@@ -39,18 +39,19 @@ export function headlineOf({ status, phase, problem, statement, impact }: Verdic
 export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdict' | 'phases' | 'notes', Line[]> {
   const { verdict, phases, checks, path, unread } = diagnosis
   const { status, cause, alsoOn = [], candidates = [], fix, anchor, outside = [] } = verdict
-  const limit = isVerbose ? Infinity : MAX_CANDIDATES
   const isHealthy = status === 'pass'
+  const guesses = likeliest(
+    candidates.map(({ cause, test }) => `${cause} (if ${test})`),
+    isVerbose,
+  )
+  const unfinished = checks.find(isUnfinished)
   return {
     verdict: [
       ...labelled(isHealthy ? 'Seen' : 'Cause', cause),
       ...labelled('Path', (isVerbose || path?.disposition === 'lost') && path?.stops.map(stopText).join(' → ')),
       ...labelled('Also on', shortList(alsoOn)),
       ...labelled('Next', !isHealthy && fix),
-      ...candidates
-        .slice(0, limit)
-        .flatMap((guess, index) => labelled(index ? 'Or' : 'Possibly', `${guess.cause} (if ${guess.test})`)),
-      ...labelled('Or', candidates.length > limit && `${candidates.length - limit} more: --verbose lists all`),
+      ...guesses.map((text, index) => ({ label: index ? 'Or' : 'Possibly', text })),
       ...labelled('Guide', anchor && `docs/guide/troubleshooting.md#${anchor}`),
     ],
     phases: phases.flatMap(({ phase, status }) => {
@@ -63,10 +64,16 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
     }),
     notes: [
       ...labelled('No permission', unread.length > 0 && `to list ${unread.join(', ')}`),
-      ...outside.map((text, index) => ({ label: index ? '' : 'Not tested', text: `- ${text}` })),
+      ...likeliest(outside, isVerbose).map((text, index) => ({ label: index ? '' : 'Not tested', text: `- ${text}` })),
       ...labelled('Next', isHealthy && fix),
+      ...labelled('Unfinished', unfinished && `${unfinished.statement}: ${unfinished.fix}`),
     ],
   }
+}
+
+function likeliest(causes: readonly string[], isVerbose: boolean): readonly string[] {
+  if (isVerbose || causes.length <= MAX_CANDIDATES) return causes
+  return [...causes.slice(0, MAX_CANDIDATES), `${causes.length - MAX_CANDIDATES} more: --verbose lists all`]
 }
 
 function rankOf({ status, isUntested }: Check): number {
@@ -82,7 +89,7 @@ function labelled(label: string, text: string | false | undefined): Line[] {
 }
 
 function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
-  const found = checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
+  const found = problemsAmong(checks)
   const isInHeadline = ({ summary, problem, node }: Check) =>
     summary === verdict.summary || (problem === verdict.problem && verdict.alsoOn?.includes(node!))
   const others = found.filter(check => !check.isEffect && !isInHeadline(check))
@@ -102,7 +109,7 @@ function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
     found[0] ??
     checks.find(({ isUntested }) => isUntested) ??
     checks.findLast(({ status }) => status === 'pass') ??
-    checks[0]
+    checks.find(check => !isUnfinished(check))
   return lines.length > 0 || main === undefined ? lines : [{ text: main.statement, isBrief: !found[0] }]
 }
 

@@ -64,8 +64,8 @@ export const ANNOUNCEMENT = defineProblems([
     stage: 'advertisement',
     service(subject) {
       const refusal = refusalOf(subject)
-      if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
-      return nobody(refusal.code, {
+      if (refusal === undefined || !isUnadvertised(refusal, subject)) return undefined
+      return nobody(refusal.code === 'notOwner' ? refusal.code : 'noMatchingAdvertisement', {
         cause: refusal.text,
         nodes: refusal.nodes,
         fix: adviceAgainst('noMatchingAdvertisement'),
@@ -81,8 +81,8 @@ export const ANNOUNCEMENT = defineProblems([
     isSymptom: true,
     service(subject) {
       const refusal = refusalOf(subject)
-      if (refusal === undefined || NOT_SELECTED.includes(refusal.code) || lackOf(subject)) return undefined
-      if (apartIn(subject)) return undefined
+      if (refusal === undefined || isUnadvertised(refusal, subject) || lackOf(subject) || apartIn(subject))
+        return undefined
       const { text, code, nodes, evidence } = refusal
       const unready = code === 'noLocalEndpoints' ? unreadyOn(nodes, subject) : undefined
       if (unready !== undefined) return unready
@@ -150,6 +150,11 @@ export const ANNOUNCEMENT = defineProblems([
 
 function nobody(reason: ReasonCode, details: Details): Finding {
   return fail('no node announces the Service', { reason, ...details })
+}
+
+/** A speaker that does not know its advertisement yet may be the one that the others leave the address to. */
+function isUnadvertised({ code }: Refusal, subject: ServiceSubject): boolean {
+  return NOT_SELECTED.includes(code) || (!lackOf(subject) && notInForce(subject) !== undefined)
 }
 
 /** The nodes that advertisements select and the nodes with endpoints, if no node is in both groups. */

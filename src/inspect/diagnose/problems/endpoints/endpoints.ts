@@ -78,6 +78,7 @@ export const ENDPOINTS = defineProblems([
     check: 'answer',
     seen: "an endpoint of UDP port 53 does not reply to a node's DNS queries",
     anchor: GUIDE.traffic,
+    breaksClients: true,
     isSymptom: true,
     service: subject =>
       testedIn(subject).flatMap(({ place, node, tried, answered }) => {

@@ -1,12 +1,13 @@
 /** Mistakes in a Service or its Pods for which an endpoint accepts no connection: port, protocol, family, selector. */
 
 import type { PodResource } from '../../../../api/index.ts'
+import { objectKey } from '../../../../core/kubernetes/object.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { podTroubleOf } from '../../causes/pod-trouble.ts'
 import { labelsUnder } from '../../causes/selectors.ts'
 import { hasLostItsPod, isOfNoPod, type ServiceSubject, slicesOf } from '../../facts.ts'
-import { type Fault, fail } from '../../finding.ts'
+import { type Fault, fail, skipped, warn } from '../../finding.ts'
 import { endpointAt } from '../../path/losses.ts'
 import { pathOf } from '../../path/observe.ts'
 import { endpointPortNames, portsWithoutEndpoint } from '../../path/proxy.ts'
@@ -57,10 +58,35 @@ export const PORTS = defineProblems([
   closedFor('listensOnLoopback', "its Pod's command names a loopback address for the port", loopback),
   closedFor('podDiffers', 'other Pods answer, and have another owner, image or command', unlike),
   closedFor('targetPortWrong', 'its Pod shows other ports or another protocol', otherPort),
+  {
+    code: 'udpNotExposed',
+    check: 'declared-ports',
+    seen: 'a Pod declares a port for UDP, and the Service has that port only for TCP',
+    unless: 'another Service of type LoadBalancer has it for UDP',
+    anchor: GUIDE.traffic,
+    breaksClients: true,
+    service(subject) {
+      const target = targetsOf(subject).find(one => one.protocol === 'TCP' && lacksUdp(one, subject))
+      if (target === undefined || closedIn(subject).some(({ port }) => port === target.port)) return undefined
+      return warn(`UDP clients do not reach port ${target.port} of Pod ${target.name}`, {
+        cause: `the Pod declares ${target.port}/UDP, and the Service has that port only for TCP, which is the default`,
+        fix: 'if clients use UDP, add the port to spec.ports of the Service with protocol: UDP',
+      })
+    },
+  },
+  {
+    check: 'declared-ports',
+    // A Pod need not declare its ports, so a difference is no warning.
+    service(subject) {
+      const [fault] = subject.probes ? [] : targetsOf(subject).flatMap(one => otherPort(one, subject) ?? [])
+      return fault && skipped(fault.cause, { fix: `if clients get no answer, ${fault.fix}`, isUntested: true })
+    },
+  },
 ])
 
-type Closed = Omit<Tested, 'pod'> & { readonly pod: PodResource | undefined; readonly name: string | undefined }
-type Cause = (closed: Closed, subject: ServiceSubject) => Fault | undefined
+/** One port of an endpoint, with the endpoint's Pod and its name. */
+type Target = Pick<Tested, 'address' | 'port' | 'protocol'> & { readonly pod?: PodResource; readonly name?: string }
+type Cause = (closed: Target, subject: ServiceSubject) => Fault | undefined
 
 /** The first one that fits counts. */
 const CAUSES: readonly Cause[] = [stale, terminating, published, otherFamily, loopback, unlike, otherPort]
@@ -92,6 +118,22 @@ function closedFor<Code extends string>(code: Code, seen: string, cause: Cause):
   }
 }
 
+function targetsOf(subject: Pick<ServiceSubject, 'key' | 'cluster'>): Target[] {
+  return slicesOf(subject).flatMap(({ endpoints, ports }) =>
+    (endpoints ?? []).flatMap(({ addresses: [address = ''] = [], targetRef: { name } = {} }) =>
+      (ports ?? []).map(({ port = 0, protocol = 'TCP' }) => ({ address, port, protocol, name })),
+    ),
+  )
+}
+
+function lacksUdp({ name = '', address, port }: Target, { cluster, clues }: ServiceSubject): boolean {
+  if (!clues?.backends?.[name]?.ports.some(one => one.containerPort === port && one.protocol === 'UDP')) return false
+  return !cluster.services
+    .filter(({ spec }) => spec?.type === 'LoadBalancer' && spec.ports?.some(({ protocol }) => protocol === 'UDP'))
+    .flatMap(({ metadata }) => targetsOf({ key: objectKey(metadata), cluster }))
+    .some(one => one.address === address && one.port === port && one.protocol === 'UDP')
+}
+
 function podNamed(name: string | undefined, { cluster }: ServiceSubject): PodResource | undefined {
   return cluster.backends?.find(({ metadata }) => metadata.name === name)
 }
@@ -113,7 +155,7 @@ function unlistedName(name: string, names: readonly string[]): Fault {
   }
 }
 
-function stale({ address }: Pick<Closed, 'address'>, subject: ServiceSubject): Fault | undefined {
+function stale({ address }: Pick<Target, 'address'>, subject: ServiceSubject): Fault | undefined {
   const slice = slicesOf(subject).find(({ endpoints }) => endpoints?.some(one => one.addresses?.includes(address)))
   if (slice === undefined || !isOfNoPod(address, subject)) return undefined
   const { name, labels = {} } = slice.metadata
@@ -127,7 +169,7 @@ function stale({ address }: Pick<Closed, 'address'>, subject: ServiceSubject): F
 }
 
 /** kube-proxy uses a Pod that is being deleted as long as it is ready and no other is. */
-function terminating({ pod }: Closed): Fault | undefined {
+function terminating({ pod }: Target): Fault | undefined {
   if (pod?.metadata.deletionTimestamp === undefined) return undefined
   return {
     cause: 'it is Terminating, and still counts as serving',
@@ -137,7 +179,7 @@ function terminating({ pod }: Closed): Fault | undefined {
   }
 }
 
-function published({ pod }: Closed, subject: ServiceSubject): Fault | undefined {
+function published({ pod }: Target, subject: ServiceSubject): Fault | undefined {
   if (!subject.service.spec?.publishNotReadyAddresses || pod === undefined || !whyIdle(pod)) return undefined
   return {
     cause: 'it is not ready, and an endpoint only by spec.publishNotReadyAddresses of the Service',
@@ -145,7 +187,7 @@ function published({ pod }: Closed, subject: ServiceSubject): Fault | undefined 
   }
 }
 
-function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): Fault | undefined {
+function otherFamily({ name, address, port }: Target, subject: ServiceSubject): Fault | undefined {
   const open = testedIn(subject).find(
     one => name && one.pod === name && one.address !== address && one.port === port && one.answered.length > 0,
   )
@@ -157,7 +199,7 @@ function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): 
   }
 }
 
-function loopback({ pod, port, address }: Closed): Fault | undefined {
+function loopback({ pod, port, address }: Target): Fault | undefined {
   const { host = '' } = listeningIn(pod).find(one => one.port === port) ?? {}
   const fix = `let the program listen on all addresses${address.includes(':') ? ' of IPv6, [::]' : ', 0.0.0.0'}`
   if (/^(127\.|localhost$|\[::1\]$)/.test(host))
@@ -173,7 +215,7 @@ const TRAITS: Readonly<Record<string, (pod: PodResource) => unknown>> = {
   command: ({ spec }) => spec?.containers?.map(({ command, args }) => [command, args]),
 }
 
-function unlike({ pod, port }: Closed, subject: ServiceSubject): Fault | undefined {
+function unlike({ pod, port }: Target, subject: ServiceSubject): Fault | undefined {
   const open = podNamed(testedIn(subject).find(one => one.port === port && one.answered.length > 0)?.pod, subject)
   if (pod === undefined || open === undefined) return undefined
   const traits = Object.entries(TRAITS).filter(([, of]) => JSON.stringify(of(pod)) !== JSON.stringify(of(open)))
@@ -186,10 +228,9 @@ function unlike({ pod, port }: Closed, subject: ServiceSubject): Fault | undefin
   }
 }
 
-function otherPort(closed: Closed, subject: ServiceSubject): Fault | undefined {
-  const { port, tried } = closed
+function otherPort(closed: Target, subject: ServiceSubject): Fault | undefined {
+  const { port, protocol } = closed
   if (testedIn(subject).some(one => one.port === port && one.answered.length > 0)) return undefined
-  const protocol = tried[0]?.protocol ?? 'TCP'
   const known = portsOf(closed, subject)
   const [first] = known.toSorted((a, b) => Number(b.port === port) - Number(a.port === port))
   if (first === undefined || known.some(one => one.port === port && one.protocol === protocol)) return undefined
@@ -206,7 +247,7 @@ function otherPort(closed: Closed, subject: ServiceSubject): Fault | undefined {
 }
 
 /** The ports that a Pod serves by any sign, the surest first. Kubernetes does not need them to be declared. */
-function portsOf({ pod, name = '', address }: Closed, subject: ServiceSubject) {
+function portsOf({ pod, name = '', address }: Target, subject: ServiceSubject) {
   const { cluster, clues } = subject
   const own = slicesOf(subject)
   const from = (source: string, port: unknown, protocol = 'TCP') =>

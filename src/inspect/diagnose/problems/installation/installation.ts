@@ -123,6 +123,7 @@ export const INSTALLATION = defineProblems([
     anchor: GUIDE.running,
     isSymptom: true,
     stage: 'controller',
+    sparesTraffic: true,
     cluster({ cluster: { lateLease } }) {
       if (lateLease === undefined) return undefined
       return warn('the controller runs, but renews its Lease late', {
@@ -139,6 +140,7 @@ export const INSTALLATION = defineProblems([
     seen: 'the API server takes more than a second for `/version`, twice',
     anchor: GUIDE.running,
     affects: ['timeouts'],
+    sparesTraffic: true,
     cluster({ clues: { slowApiServerMs: ms } = {} }) {
       if (ms === undefined) return undefined
       return warn(`the API server takes ${(ms / 1000).toFixed(1)} s to answer`, {

@@ -5,7 +5,7 @@ import { podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
 import { logEvidence, shortLine } from '../../causes/daemon-errors.ts'
 import { listPods, runningOn } from '../../causes/processes.ts'
-import { complaintsOn, type Gathered, type Known, namespaceOf, remedyOf, speakerOn } from '../../facts.ts'
+import { errorsLoggedBy, type Gathered, namespaceOf, remedyOf, speakerOn } from '../../facts.ts'
 import { fail, quoted, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -36,14 +36,13 @@ export const SILENT_SPEAKERS = defineProblems([
     anchor: GUIDE.apiServer,
     affects: ['installation', 'configuration', 'membership', 'announcement', 'l2-answer'],
     isSymptom: true,
-    cluster: known =>
-      podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
-        const said = complaintsOn(node, known)
+    cluster: ({ cluster, clues }) =>
+      podsOf('speaker', cluster.pods).flatMap(({ metadata, spec: { nodeName: node = '' } = {} }) => {
+        const said = errorsLoggedBy(metadata.name, clues)
         if (said.length === 0) return []
         return warn(`the speaker on ${node} learns of no changes from the API server`, {
           cause: shortLine(said.at(-1)!),
           node,
-          isNodeFault: true,
           evidence: logEvidence(said),
           fix: apiServerAdvice(node),
         })
@@ -72,6 +71,7 @@ export const SILENT_SPEAKERS = defineProblems([
     seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
     anchor: GUIDE.permissions,
     isSymptom: true,
+    sparesTraffic: true,
     cluster(gathered) {
       const { absent } = membersOf(gathered.cluster)
       if (areAllSilent(gathered)) return undefined
@@ -83,7 +83,7 @@ export const SILENT_SPEAKERS = defineProblems([
             node,
             reason: 'speakerSilent',
             isTimeout: isUnreachable,
-            fix: fix ?? adviceOnSilence(node, isUnreachable, gathered),
+            fix: fix ?? adviceOnSilence(node, isUnreachable),
           }),
         )
     },
@@ -98,8 +98,7 @@ export const SILENT_SPEAKERS = defineProblems([
   },
 ])
 
-function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known: Known): string {
-  if (complaintsOn(node, known).length > 0) return apiServerAdvice(node)
+function adviceOnSilence(node: string, isUnreachable: boolean | undefined): string {
   if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
   return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
 }

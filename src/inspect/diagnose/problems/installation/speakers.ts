@@ -156,7 +156,7 @@ function notReady(gathered: Gathered) {
     .filter(([node]) => running.includes(node))
     .map(([node, reason]) => {
       const details = { node, ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)) }
-      if (!details.isNodeFault) return warn(`the speaker on ${node} runs, but is not ready`, details)
+      if (reason.code === 'podNotReady') return warn(`the speaker on ${node} runs, but is not ready`, details)
       const impact = 'it may attract traffic for Pods that are gone'
       return warn(`the speaker on ${node} runs, but its node is not ready`, { ...details, impact })
     })
@@ -179,7 +179,6 @@ function whyDown(node: string, reason: Reason, known: Known): Details {
   return {
     cause: `${reason.object?.kind} ${reason.object?.name} ${reason.message}`,
     reason: reason.code,
-    isNodeFault: true,
     fix: `start ${node} or repair its network: kubectl describe node ${node}`,
   }
 }

@@ -1,7 +1,8 @@
 /** Problems that show in the packets of a real client, which the speakers have captured (`--wait-for-client`). */
+import { DNS_PORT } from '../../../../control/speaker/probe/index.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import { addressesOf, announcingNodes, layer2Nodes, probeOn, type ServiceSubject } from '../../facts.ts'
-import { type Details, pass, quoted, skipped, unknown } from '../../finding.ts'
+import { type Candidate, type Details, pass, quoted, skipped, unknown } from '../../finding.ts'
 import { arrivalOf, capturedConnections, howServed } from '../../path/clients.ts'
 import { flowOf, lossProblem } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
@@ -26,18 +27,16 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     stage: 'client',
     matches: loss => loss.test === 'capture' && loss.missed === 'replySent' && !loss.rejection,
     describe(loss, subject) {
-      const { node, address, protocol, doubt } = loss
+      const { node, address, doubt } = loss
       const statement = `${arrivalOf(loss)}, and no reply is seen`
       if (!announcingNodes(subject).includes(node!)) {
         const fix = `correct the route or the ARP entry for ${address} on the client or its router`
         return { statement, cause: `${node} does not announce the address`, ...adviceFor(loss, fix, subject) }
       }
-      const why = protocol === 'UDP' ? 'not every UDP server replies' : 'there were too many packets to capture'
-      return {
-        statement,
-        cause: doubt === 'notRepresentative' ? why : undefined,
-        ...adviceFor(loss, unreadRpFilter(loss, subject) + filtersOn(loss), subject),
-      }
+      if (doubt !== 'notRepresentative')
+        return { statement, ...adviceFor(loss, unreadRpFilter(loss, subject) + filtersOn(loss), subject) }
+      const fix = `run tcpdump -n -i any on ${node} and in the Pod while the client tries again`
+      return { statement, ...adviceFor(loss, fix, subject), candidates: whyNoReply(loss) }
     },
   }),
   lossProblem({
@@ -120,6 +119,17 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     },
   },
 ])
+
+/** Not every UDP server replies, and a capture may miss the reply, so none of these need be a fault. */
+function whyNoReply({ node, address, port, protocol }: Loss): Candidate[] {
+  const program = port === DNS_PORT ? "the DNS server ignores the client's subnet" : 'the program ignores the request'
+  const stale = { cause: 'an old conntrack entry holds the flow', test: `conntrack -L -d ${address} has a former Pod` }
+  return [
+    { cause: program, test: 'it reaches the Pod, and no reply leaves' },
+    { cause: `a firewall, NetworkPolicy or rp_filter on ${node} drops it`, test: 'it does not reach the Pod' },
+    ...(protocol === 'UDP' ? [stale] : []),
+  ]
+}
 
 /** A loss is only a warning if other clients are served. */
 function adviceFor({ status }: Loss, fix: string, subject: ServiceSubject): Details {

@@ -44,8 +44,7 @@ export const NO_REPLY = defineProblems([
     matches: (loss, subject) => wideKindOf(loss, subject) === 'silent',
     describe(loss, subject) {
       const { through: node, passed } = loss
-      if (passed > 0 || !asksForAddress(node!, subject))
-        return { ...withoutReply(loss, subject), evidence: [`the speaker on ${node} cannot be queried either`] }
+      if (passed > 0 || !asksForAddress(node!, subject)) return withoutReply(loss, subject)
       return {
         statement: `${node} sends packets ${flowOf(loss)} to no endpoint`,
         cause: "kube-proxy's rules are missing there",

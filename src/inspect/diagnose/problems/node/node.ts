@@ -3,7 +3,7 @@ import { shortList } from '../../../../core/text/words.ts'
 import type { NodeFacts } from '../../../../speaker-api/index.ts'
 import { gapsIn } from '../../collect/probers.ts'
 import { addressesOf, announcingNodes, noAnnouncer, notProbed, remedyOf, type ServiceSubject } from '../../facts.ts'
-import { type Finding, fail, pass, quoted, skipped, unknown, warn } from '../../finding.ts'
+import { type Finding, fail, pass, skipped, unknown, warn } from '../../finding.ts'
 import { entries } from '../../path/entry-nodes.ts'
 import { isForwarded } from '../../path/locate.ts'
 import { crosses, mayEndAt } from '../../path/model.ts'
@@ -83,20 +83,17 @@ export const NODE = defineProblems([
     seen: 'a speaker has refused a test, or has not finished it in time',
     anchor: GUIDE.traffic,
     service({ probes }) {
-      const [first] = probes?.answers.length ? gapsIn(probes) : []
-      return (
-        first &&
-        unknown(`the speaker on ${first.node} did not finish its tests`, {
-          cause: quoted(first.error),
-          node: first.node,
-          fix: 'repeat this when the nodes are less busy, and no other diagnosis runs',
-        })
-      )
+      const gaps = gapsIn(probes).filter(({ isUnreachable }) => isUnreachable || probes!.answers.length > 0)
+      if (gaps.length === 0) return undefined
+      return unknown(`the tests on ${shortList([...new Set(gaps.map(({ node }) => node))])} did not finish`, {
+        evidence: gaps.map(({ node, error }) => `${node}: ${error}`),
+        fix: 'repeat this when the nodes are less busy',
+      })
     },
   },
   {
     check: 'forwarding',
-    after: ['client', 'return-path', 'conntrack', 'kube-proxy', 'client-path', 'large-packets', 'tests'],
+    after: ['client', 'return-path', 'conntrack', 'kube-proxy', 'client-path', 'large-packets'],
     service(subject) {
       if (announcingNodes(subject).length === 0) return noAnnouncer(subject)
       const answers = entries(subject)

@@ -71,7 +71,7 @@ export const OUTSIDE_PINGS = defineProblems([
       const isKnown =
         pathOf(subject).losses.some(({ test, missed }) => test === 'roundTrip' || missed === 'sent') ||
         isClientReached(subject) ||
-        hasListened(subject)
+        Boolean(subject.captured?.answers.length)
       if (subject.client === undefined || trips[0] === undefined || isKnown) return undefined
       const { node, host, address } = trips[0]
       const { gateway, defaultGateway } = reachOfAll(subject).find(route => route.node === node) ?? {}
@@ -106,23 +106,14 @@ export const OUTSIDE_PINGS = defineProblems([
     seen: "`--client` replies to a ping from the Service's address, and its reset of a test connection does not arrive",
     unless: 'a real connection of it was tried, or seen to arrive',
     anchor: GUIDE.traffic,
+    breaksClients: true,
     service(subject) {
       if (subject.clientConnections !== undefined) return undefined
       const silent = portWithoutReset(subject)
       if (silent === undefined || returnedTrips(subject).length === 0 || capturedConnections(subject).length > 0)
         return undefined
       const { from, address, port } = silent
-      const statement = `client ${from} reaches ${address} by ping, and not in a test of TCP port ${port}`
-      const cause = 'a firewall or access list may drop that port'
-      if (hasListened(subject))
-        return unknown(statement, {
-          cause,
-          fix:
-            'no SYN of it has arrived either: if you have connected, ' +
-            `let the filters of routers, switches and the client pass TCP to ${address} port ${port}`,
-        })
-      return unknown(statement, {
-        cause,
+      return unknown(`client ${from} reaches ${address} by ping, and not in a test of TCP port ${port}`, {
         fix: realClientAdvice(subject),
         candidates: [
           { cause: `a filter on a router, a switch or the client drops TCP port ${port}`, test: 'no SYN arrives' },
@@ -139,10 +130,6 @@ export const OUTSIDE_PINGS = defineProblems([
       ),
   },
 ])
-
-function hasListened({ captured }: ServiceSubject): boolean {
-  return (captured?.answers.length ?? 0) > 0
-}
 
 function candidatesFor({ node, from: host, address = '' }: Loss, subject: ServiceSubject): Candidate[] {
   const { reach = [] } = probeOn(node, subject)!
