@@ -42,7 +42,8 @@ export interface Problem<Code extends string = string> extends Finders {
   readonly seen: string
   /** The evidence against it. */
   readonly unless?: string
-  readonly anchor: (typeof GUIDE)[keyof typeof GUIDE]
+  /** The heading of the guide that says more. By default that of its phase. */
+  readonly anchor?: (typeof GUIDE)[keyof typeof GUIDE]
   /** It says what does not work, and another problem may be the reason. Only symptoms are explained. */
   readonly isSymptom?: true
   /** What it is a symptom of. By default its phase. */

@@ -2,7 +2,7 @@
 import { shortList } from '../../../core/text/words.ts'
 import { endpointsOf, hasLocalPolicy, type ServiceSubject, type Tests } from '../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../finding.ts'
-import { GUIDE, type Problem } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 import { countOf, type Loss, type Observation, spanOf } from './model.ts'
 import { pathOf } from './observe.ts'
 
@@ -10,7 +10,7 @@ export interface Description extends Details {
   readonly statement: string
 }
 
-interface LossProblem<Code extends string> extends Omit<Problem<Code>, 'anchor'>, Partial<Pick<Problem, 'anchor'>> {
+interface LossProblem<Code extends string> extends Problem<Code> {
   /** Each loss matches one problem. */
   readonly matches: (loss: Loss, subject: ServiceSubject) => unknown
   readonly describe: (loss: Loss, subject: ServiceSubject) => Description | Description[]
@@ -25,7 +25,6 @@ export function lossProblem<Code extends string>({
   ...problem
 }: LossProblem<Code>): Problem<NoInfer<Code>> {
   return {
-    anchor: GUIDE.traffic,
     isSymptom: true,
     ...problem,
     service: subject =>

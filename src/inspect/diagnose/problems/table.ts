@@ -1,6 +1,6 @@
 /** Every problem that a diagnosis can name, by phase. */
 import { PHASES, type Phase } from '../finding.ts'
-import type { CodeOf, Problem, Rows } from '../problem.ts'
+import { type CodeOf, GUIDE, type Problem, type Rows } from '../problem.ts'
 import { ALLOCATION } from './allocation/allocation.ts'
 import { DHCP } from './allocation/dhcp.ts'
 import { LINK_PREFIX } from './allocation/link-prefix.ts'
@@ -89,9 +89,22 @@ export type ProblemCode = CodeOf<(typeof ROWS)[Phase][number]>
 
 export const TABLE: Readonly<Record<Phase, Rows<ProblemCode>>> = ROWS
 
+const ANCHORS = {
+  installation: GUIDE.running,
+  configuration: GUIDE.configuration,
+  allocation: GUIDE.address,
+  announcement: GUIDE.announcing,
+  'l2-answer': GUIDE.layer2,
+  'bgp-advertise': GUIDE.bgp,
+  node: GUIDE.traffic,
+  endpoints: GUIDE.traffic,
+}
+
+type Listed = Problem & Required<Pick<Problem, 'anchor'>> & { readonly phase: Phase; readonly position: number }
+
 /** By code. */
-export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase; readonly position: number }> = new Map(
+export const PROBLEMS: ReadonlyMap<string, Listed> = new Map(
   PHASES.flatMap(phase => TABLE[phase].flatMap(row => (row.code === undefined ? [] : { ...row, phase }))).map(
-    (row, position) => [row.code, { ...row, position }],
+    (row, position) => [row.code, { anchor: ANCHORS[row.phase], ...row, position }],
   ),
 )

@@ -16,14 +16,13 @@ import { nodeWith } from '../../collect/probers.ts'
 import { addressesOf, type ServiceSubject, warningsOf } from '../../facts.ts'
 import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
 import { remedyFor } from '../../foreign/complaints.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const ALLOCATION = defineProblems([
   {
     code: 'oldConfigMap',
     check: 'old-config',
     seen: 'the Service lacks a pool, an advertisement or a peer, and there is a ConfigMap from before version 0.13',
-    anchor: GUIDE.address,
     affects: ['pool', 'advertisement'],
     service(subject) {
       const { oldConfigMap } = subject.clues ?? {}
@@ -41,7 +40,6 @@ export const ALLOCATION = defineProblems([
     check: 'annotations',
     seen: 'an unknown annotation names addresses or a pool, and the Service has got others',
     unless: 'it also has a request that MetalLB reads',
-    anchor: GUIDE.address,
     affects: [],
     service: ignoredRequests,
   },
@@ -49,7 +47,6 @@ export const ALLOCATION = defineProblems([
     code: 'annotationIgnored',
     check: 'annotations',
     seen: 'an annotation is unknown to MetalLB or for another load balancer, or is among the labels or on a Pod',
-    anchor: GUIDE.address,
     affects: ['pool'],
     service: subject => [
       ...warningsOf(subject, 'unknownAnnotation', 'otherLoadBalancer'),
@@ -60,7 +57,6 @@ export const ALLOCATION = defineProblems([
     code: 'addressUsedByCluster',
     check: 'address-in-use',
     seen: "the address is also a node's, a Pod's, a cluster IP, or in `externalIPs` of another Service",
-    anchor: GUIDE.address,
     affects: ['address', 'client'],
     service: subject => warningsOf(subject, 'usedByCluster', 'externalIPConflict'),
   },
@@ -68,7 +64,6 @@ export const ALLOCATION = defineProblems([
     code: 'externalIPNotAnnounced',
     check: 'external-ips',
     seen: "the Service's `externalIPs` have an address of a pool, which it was not given",
-    anchor: GUIDE.address,
     service(subject) {
       const parsed = parsedConfig(subject.cluster.snapshot)
       const own = addressesOf(subject)
@@ -84,7 +79,6 @@ export const ALLOCATION = defineProblems([
     code: 'notOurService',
     check: 'address',
     seen: 'the Service is of another type, or of another `loadBalancerClass`',
-    anchor: GUIDE.address,
     service(subject) {
       const { notHandled, summary } = withoutAddress(subject) ?? {}
       if (notHandled === undefined) return undefined
@@ -100,7 +94,6 @@ export const ALLOCATION = defineProblems([
     check: 'address',
     seen: 'a pool has an address for the Service, and the controller has not assigned it',
     unless: 'the Service comes from a manifest, and was never in a cluster',
-    anchor: GUIDE.address,
     isSymptom: true,
     service(subject) {
       const allocation = withoutAddress(subject)
@@ -147,7 +140,6 @@ export const ALLOCATION = defineProblems([
     code: 'poolNotCreated',
     check: 'address',
     seen: 'the Service needs a pool that does not exist, and the webhook fails, so that none can be created',
-    anchor: GUIDE.address,
     isSymptom: true,
     stage: 'webhook',
     service: subject => (lacksCreatedPool(subject) ? refused(subject) : undefined),
@@ -156,7 +148,6 @@ export const ALLOCATION = defineProblems([
     code: 'noAddress',
     check: 'address',
     seen: 'every pool refuses the Service, or what it requests cannot be had',
-    anchor: GUIDE.address,
     isSymptom: true,
     stage: 'pool',
     service: subject => (lacksCreatedPool(subject) ? undefined : refused(subject)),

@@ -5,14 +5,13 @@ import { shortList } from '../../../../core/text/words.ts'
 import { leasesOf } from '../../../source/index.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const DHCP = defineProblems([
   {
     code: 'dhcpCrdMissing',
     check: 'dhcp-lease',
     seen: 'the pool uses DHCP, and the API server does not know the kind DHCPLease',
-    anchor: GUIDE.address,
     affects: ['pool'],
     service(subject) {
       if (!usesDhcp(subject) || !subject.cluster.missing?.includes(dhcpLeases.plural)) return undefined
@@ -25,7 +24,6 @@ export const DHCP = defineProblems([
     code: 'noDhcpLease',
     check: 'dhcp-lease',
     seen: 'the DHCPLease of the Service has no address',
-    anchor: GUIDE.address,
     affects: ['pool'],
     service: subject =>
       leasesIn(subject)
@@ -39,7 +37,6 @@ export const DHCP = defineProblems([
     code: 'dhcpLeaseNotRenewed',
     check: 'dhcp-lease',
     seen: 'the DHCP server does not answer the renewals of the lease',
-    anchor: GUIDE.address,
     sparesTraffic: true,
     service: subject =>
       leasesIn(subject).flatMap(lease =>
@@ -52,7 +49,6 @@ export const DHCP = defineProblems([
     code: 'speakerIgnoresLeases',
     check: 'dhcp-lease',
     seen: 'the pool uses DHCP, and a speaker is of a release without it',
-    anchor: GUIDE.address,
     sparesTraffic: true,
     service(subject) {
       // Reports came with the same release as DHCP.

@@ -9,7 +9,7 @@ import type { Cluster } from '../../../source/index.ts'
 import { type FollowedPool, followedPools } from '../../causes/link-prefixes.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
-import { defineProblems, type Findings, GUIDE, type Problem } from '../../problem.ts'
+import { defineProblems, type Findings, type Problem } from '../../problem.ts'
 
 const REMEDIES: Readonly<Record<MissingPrefixCode, string>> = {
   noReports: 'see that speakers of this release run and are ready',
@@ -24,7 +24,6 @@ export const LINK_PREFIX = defineProblems([
     code: 'noLinkPrefix',
     check: 'prefix',
     seen: 'a pool takes its prefix from a link, and most nodes hear none that it can use',
-    anchor: GUIDE.address,
     affects: ['pool'],
     ...forEachPool(followed => {
       const reason = missingPrefix(followed, followed.choice)
@@ -42,7 +41,6 @@ export const LINK_PREFIX = defineProblems([
     code: 'linkPrefixNotFollowed',
     check: 'prefix',
     seen: 'most nodes hear a new prefix, and the status of the pool does not have it',
-    anchor: GUIDE.address,
     affects: ['pool'],
     ...forEachPool(({ pool, link, choice: { next } }) =>
       next === undefined
@@ -56,7 +54,6 @@ export const LINK_PREFIX = defineProblems([
     code: 'linkPrefixIgnored',
     check: 'other-prefixes',
     seen: 'only some nodes hear a prefix, another router advertises it, or it would give addresses of another pool',
-    anchor: GUIDE.address,
     ...forEachPool(({ pool, choice }) =>
       ignoredPrefixes(choice).map(({ code, message }) =>
         warn(`pool ${pool.name} ignores a prefix`, {

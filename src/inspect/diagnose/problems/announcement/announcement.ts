@@ -27,7 +27,7 @@ import {
   unconfirmed,
 } from '../../facts.ts'
 import { type Details, type Fault, type Finding, fail, pass, skipped, unknown, warn } from '../../finding.ts'
-import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+import { defineProblems, type Problem } from '../../problem.ts'
 
 export const ANNOUNCEMENT = defineProblems([
   ...(Object.keys(LACKS) as Lack[]).map(
@@ -35,7 +35,6 @@ export const ANNOUNCEMENT = defineProblems([
       code,
       check: 'announced',
       seen: LACKS[code].seen,
-      anchor: GUIDE.announcing,
       service: subject =>
         lackOf(subject) === code ? { ...LACKS[code].describe(subject), reason: 'noEndpoints' } : undefined,
     }),
@@ -44,7 +43,6 @@ export const ANNOUNCEMENT = defineProblems([
     code: 'endpointsOnOtherNodes',
     check: 'announced',
     seen: 'with `externalTrafficPolicy: Local`, the advertisements select only nodes without an endpoint',
-    anchor: GUIDE.announcing,
     service(subject) {
       const { selected, passedOver } = apartIn(subject) ?? {}
       if (selected === undefined) return undefined
@@ -59,7 +57,6 @@ export const ANNOUNCEMENT = defineProblems([
     code: 'notAdvertised',
     check: 'announced',
     seen: 'no advertisement selects the pool, the Service and a node',
-    anchor: GUIDE.announcing,
     isSymptom: true,
     stage: 'advertisement',
     service(subject) {
@@ -77,7 +74,6 @@ export const ANNOUNCEMENT = defineProblems([
     code: 'notAnnounced',
     check: 'announced',
     seen: 'every node has a reason against announcing: a label, a condition, no local endpoint, no such interface',
-    anchor: GUIDE.announcing,
     isSymptom: true,
     service(subject) {
       const refusal = refusalOf(subject)
@@ -119,7 +115,6 @@ export const ANNOUNCEMENT = defineProblems([
     code: 'onlyRouted',
     check: 'on-link',
     seen: "the address is in the nodes' own subnet, only BGP announces it, and nobody answers ARP or NDP for it",
-    anchor: GUIDE.announcing,
     affects: ['client'],
     service(subject) {
       const { answers = [] } = subject.probes ?? {}
@@ -137,7 +132,6 @@ export const ANNOUNCEMENT = defineProblems([
     code: 'statusDiffers',
     check: 'status',
     seen: 'the ServiceL2Status names a node that does not announce; it may be a moment behind',
-    anchor: GUIDE.announcing,
     service({ explained }) {
       if (explained === undefined) return undefined
       const { reported, layer2 } = explained

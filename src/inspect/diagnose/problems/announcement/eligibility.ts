@@ -41,7 +41,6 @@ export const ELIGIBILITY = defineProblems([
     code: 'nodeExcluded',
     check: 'eligible',
     seen: `a node has the label \`${EXCLUDE_LABEL}\`, or the condition NetworkUnavailable`,
-    anchor: GUIDE.announcing,
     node(subject) {
       const { node, options } = nodeOf(subject)
       const excluded = node === undefined ? [] : objections(node, options)
@@ -54,7 +53,6 @@ export const ELIGIBILITY = defineProblems([
     code: 'nodeDrained',
     check: 'eligible',
     seen: 'a node has the label `metallb.io/drain`, or is cordoned',
-    anchor: GUIDE.announcing,
     node(subject) {
       const { node, options } = nodeOf(subject)
       if (node === undefined || drainReason(node, options) === undefined) return undefined
@@ -84,7 +82,6 @@ export const ELIGIBILITY = defineProblems([
     code: 'inMinority',
     check: 'eligible',
     seen: 'a speaker with `--require-majority` sees too few others',
-    anchor: GUIDE.announcing,
     isSymptom: true,
     stage: 'membership',
     node(subject) {
@@ -100,7 +97,6 @@ export const ELIGIBILITY = defineProblems([
     code: 'heldDown',
     check: 'eligible',
     seen: 'a node came back within `--hold-down`',
-    anchor: GUIDE.announcing,
     node: subject =>
       stateOf(subject)?.speaker.held.includes(subject.name)
         ? warn('it came back a short time ago, and takes addresses later (--hold-down)')

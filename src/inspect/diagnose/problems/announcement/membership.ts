@@ -127,7 +127,6 @@ export const MEMBERSHIP = defineProblems([
     code: 'flagsDiffer',
     check: 'flags',
     seen: 'speakers run with different flags that change the election',
-    anchor: GUIDE.announcing,
     affects: ['membership'],
     service: ({ answers: { views } }) =>
       (Object.keys(FLAGS) as (keyof typeof FLAGS)[]).flatMap(option => {

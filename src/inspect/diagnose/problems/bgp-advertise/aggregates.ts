@@ -5,7 +5,7 @@ import { shortList } from '../../../../core/text/words.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { type ServiceSubject, slicesOf } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const AGGREGATES = defineProblems([
   {
@@ -14,7 +14,6 @@ export const AGGREGATES = defineProblems([
     seen:
       'with `externalTrafficPolicy: Local` routers get only an aggregate, ' +
       'which nodes without an endpoint may send too',
-    anchor: GUIDE.bgp,
     affects: ['router', 'client'],
     service(subject) {
       const nodes = subject.explained?.bgp.nodes ?? []

@@ -2,14 +2,13 @@
 import type { Cluster } from '../../../source/index.ts'
 import { detailsOf, type Session, sessionsOfNode, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
 import { type Fault, type Finding, quoted, warn } from '../../finding.ts'
-import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+import { defineProblems, type Problem } from '../../problem.ts'
 
 export const BFD = defineProblems([
   {
     code: 'bfdTtlTooLow',
     check: 'bfd',
     seen: "the router's BFD packets arrive, and are discarded for their TTL",
-    anchor: GUIDE.bgp,
     ...inEverySession(session => {
       const { name, bfdLowTtl, spec } = session
       if (bfdLowTtl === undefined) return []
@@ -32,7 +31,6 @@ export const BFD = defineProblems([
     check: 'bfd',
     seen: 'a BGP session is up, and its BFD session is not',
     unless: 'packets are discarded for their TTL',
-    anchor: GUIDE.bgp,
     ...inEverySession((session, cluster) => {
       const { name, state, bfd = 'up', bfdLowTtl } = session
       if (state !== 'established' || bfd === 'up' || bfdLowTtl !== undefined) return []
@@ -49,7 +47,6 @@ export const BFD = defineProblems([
     code: 'sessionFlaps',
     check: 'flaps',
     seen: 'three sessions in a row have ended for the same reason, each within 15 s',
-    anchor: GUIDE.bgp,
     affects: ['bgp-advertise'],
     service: subject =>
       sessionsOfService(subject).flatMap(session => {

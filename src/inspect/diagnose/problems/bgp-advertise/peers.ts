@@ -6,14 +6,13 @@ import { familyOf, report, takes, unrouted } from '../../causes/routes.ts'
 import { missedNodes, wantedAndFound } from '../../causes/selectors.ts'
 import { advertising, sessionsOfPeer, sessionsOfService, specOf } from '../../causes/sessions.ts'
 import { type Details, fail } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const PEERS = defineProblems([
   {
     code: 'noPeer',
     check: 'sessions',
     seen: 'no BGPPeer selects a node that announces, or the BGPAdvertisement names other peers',
-    anchor: GUIDE.bgp,
     isSymptom: true,
     stage: 'advertisement',
     service(subject) {
@@ -50,7 +49,6 @@ export const PEERS = defineProblems([
     code: 'familyWithoutPeer',
     check: 'sessions',
     seen: 'the Service has an address of a family that none of its BGPPeers takes',
-    anchor: GUIDE.bgp,
     service(subject) {
       const sessions = sessionsOfService(subject)
       if (sessions.length === 0 && !advertising(subject).some(lacksFamily)) return undefined

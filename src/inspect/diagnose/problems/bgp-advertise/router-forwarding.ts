@@ -9,7 +9,7 @@ import { type Candidate, fail, quoted, warn } from '../../finding.ts'
 import { type Description, flowOf, lossProblem, sendersOf, share } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
 import { pathOf } from '../../path/observe.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 const NO_ROUTE: readonly Candidate[] = [
   {
@@ -31,7 +31,6 @@ export const ROUTER_FORWARDING = defineProblems([
     code: 'routerNotForwarding',
     check: 'router',
     seen: "a packet like a client's is answered if it is sent to an announcing node, and not through the router",
-    anchor: GUIDE.bgp,
     matches: ({ test }) => test === 'router',
     describe: notForwarded,
   }),
@@ -39,7 +38,6 @@ export const ROUTER_FORWARDING = defineProblems([
     code: 'routerSendsElsewhere',
     check: 'router',
     seen: 'the router sends test packets to a node that does not announce the address',
-    anchor: GUIDE.bgp,
     stage: 'router',
     isSymptom: true,
     service(subject) {

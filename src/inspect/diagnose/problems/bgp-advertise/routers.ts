@@ -2,14 +2,13 @@
 
 import { isDown, lacksLink, type Session, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
 import { type Finding, warn } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const ROUTERS = defineProblems([
   {
     code: 'routerMissing',
     check: 'router',
     seen: 'a session is down, and the peer, or the gateway to it, answers neither a ping nor ARP or NDP',
-    anchor: GUIDE.bgp,
     isSymptom: true,
     affects: ['bgp-advertise'],
     service: subject => sessionsOfService(subject).flatMap(missingRouter),

@@ -13,14 +13,13 @@ import {
 } from '../../causes/sessions.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notQueried, remedyOf } from '../../facts.ts'
 import { type Finding, pass, unknown } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const SESSION_STATES = defineProblems([
   {
     code: 'sessionNotReported',
     check: 'sessions',
     seen: 'frr-k8s does not report a session, or its report may be two minutes old',
-    anchor: GUIDE.bgp,
     isSymptom: true,
     service: subject => sessionsOfService(subject).flatMap(notReported),
     node: subject => sessionsOfNode(subject).flatMap(notReported),

@@ -14,7 +14,7 @@ import {
   sessionsOfService,
 } from '../../causes/sessions.ts'
 import { type Details, fail, quoted } from '../../finding.ts'
-import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+import { defineProblems, type Problem } from '../../problem.ts'
 
 export const SESSIONS_DOWN = defineProblems([...Object.values(CAUSES), NO_CAUSE].map(down => sessionProblem(down)))
 
@@ -39,7 +39,6 @@ function sessionProblem<Code extends string>(down: Down<Code>): Problem<Code> {
     isSymptom: true,
     // A session with a known cause needs no other, unless its speaker runs with an older BGPPeer.
     stage: down === NO_CAUSE ? 'bgp-advertise' : 'configuration',
-    anchor: GUIDE.bgp,
     service(subject) {
       const troubles = among(sessionsOfService(subject), (session, found) => ({
         node: session.node,

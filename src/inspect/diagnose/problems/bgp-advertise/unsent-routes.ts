@@ -17,7 +17,7 @@ import {
 } from '../../causes/sessions.ts'
 import { type Finding, warn } from '../../finding.ts'
 import { failedWebhookIn } from '../../foreign/error-chains.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const UNSENT_ROUTES = defineProblems([
   {
@@ -25,7 +25,6 @@ export const UNSENT_ROUTES = defineProblems([
     check: 'sessions',
     seen: 'a session is up, and the speaker says why a route is not sent in it',
     unless: 'the route is of the family that the peer does not take',
-    anchor: GUIDE.bgp,
     isSymptom: true,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session => {
@@ -48,7 +47,6 @@ export const UNSENT_ROUTES = defineProblems([
     check: 'sessions',
     seen: 'a session is up, and FRR does not advertise a route that the speaker has given to it',
     unless: 'the speaker knows why the route is not sent',
-    anchor: GUIDE.bgp,
     isSymptom: true,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session =>

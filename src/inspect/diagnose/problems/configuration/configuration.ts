@@ -35,7 +35,6 @@ export const CONFIGURATION = defineProblems([
     code: 'configurationInvalid',
     check: 'valid',
     seen: 'the objects in the cluster break a rule',
-    anchor: GUIDE.configuration,
     affects: ['configuration', 'allocation', 'advertisement', 'announcement', 'bgp-advertise'],
     sparesTraffic: true,
     service({ explanation, cluster, answers: { views } }) {
@@ -65,7 +64,6 @@ export const CONFIGURATION = defineProblems([
     code: 'objectsInOtherNamespace',
     check: 'namespace',
     seen: "pools, advertisements or peers are in another namespace than MetalLB's",
-    anchor: GUIDE.configuration,
     affects: ['pool', 'advertisement'],
     service: subject => warningsOf(subject, 'otherNamespace'),
   },
@@ -73,7 +71,6 @@ export const CONFIGURATION = defineProblems([
     code: 'probableMistake',
     check: 'probably-meant',
     seen: 'a setting is valid, but `metallbctl validate` warns of it',
-    anchor: GUIDE.configuration,
     config: ({ cluster }) =>
       lintCluster(cluster).map(problem =>
         warn(formatProblem(problem), { fix: problem.hint, setting: `${problem.kind} ${problem.name} ${problem.path}` }),
@@ -84,7 +81,6 @@ export const CONFIGURATION = defineProblems([
     check: 'in-force',
     seen: 'a process says that it refuses the newest configuration',
     unless: 'frr-k8s reports a failed reload, no FRRConfiguration has `spec.raw`, and the routes are sent',
-    anchor: GUIDE.configuration,
     isSymptom: true,
     affects: ['configuration', 'allocation', 'advertisement', 'announcement', 'bgp-advertise'],
     sparesTraffic: true,

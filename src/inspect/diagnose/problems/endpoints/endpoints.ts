@@ -9,7 +9,7 @@ import { routeAdvice } from '../../path/pod-network.ts'
 import { withClientAdvice } from '../../path/policies.ts'
 import { whyOutOfReach } from '../../path/suspects.ts'
 import { closedBehind, type Tested, testedBy, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const ENDPOINTS = defineProblems([
   lossProblem({
@@ -77,7 +77,6 @@ export const ENDPOINTS = defineProblems([
     code: 'dnsUnanswered',
     check: 'answer',
     seen: "an endpoint of UDP port 53 does not reply to a node's DNS queries",
-    anchor: GUIDE.traffic,
     breaksClients: true,
     isSymptom: true,
     service: subject =>
@@ -107,7 +106,6 @@ export const ENDPOINTS = defineProblems([
     code: 'endpointsUntested',
     check: 'untested',
     seen: 'an endpoint is neither a Pod nor a node, so speakers do not connect to it',
-    anchor: GUIDE.traffic,
     isSymptom: true,
     service(subject) {
       const addresses = untestedIn(subject).filter(address => !hasLostItsPod(address, subject))

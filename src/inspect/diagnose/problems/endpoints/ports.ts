@@ -12,14 +12,13 @@ import { endpointAt } from '../../path/losses.ts'
 import { pathOf } from '../../path/observe.ts'
 import { endpointPortNames, portsWithoutEndpoint } from '../../path/proxy.ts'
 import { closedBehind, type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
-import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+import { defineProblems, type Problem } from '../../problem.ts'
 
 export const PORTS = defineProblems([
   {
     code: 'portNameMissing',
     check: 'port',
     seen: 'no endpoint has a port of the name that the Service wants',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'forwarded' },
     service(subject) {
       if (!subject.probes?.answers.length) return undefined
@@ -36,7 +35,6 @@ export const PORTS = defineProblems([
     code: 'endpointWithoutPod',
     check: 'answer',
     seen: 'an endpoint names a Pod that is gone, and test packets to it are lost, or speakers may not test it',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'podReply' },
     service(subject) {
       const lost = pathOf(subject).losses.flatMap(({ all }) => all.flatMap(({ to }) => to?.address ?? []))
@@ -63,7 +61,6 @@ export const PORTS = defineProblems([
     check: 'declared-ports',
     seen: 'a Pod declares a port for UDP, and the Service has that port only for TCP',
     unless: 'another Service of type LoadBalancer has it for UDP',
-    anchor: GUIDE.traffic,
     breaksClients: true,
     service(subject) {
       const target = targetsOf(subject).find(one => one.protocol === 'TCP' && lacksUdp(one, subject))
@@ -100,7 +97,6 @@ function closedFor<Code extends string>(code: Code, seen: string, cause: Cause):
     code,
     check: 'answer',
     seen: `an endpoint accepts no connection, and ${seen}`,
-    anchor: GUIDE.traffic,
     breaks: { first: 'podReply', last: 'podReply' },
     service: subject =>
       closedIn(subject).flatMap(tested => {

@@ -22,7 +22,6 @@ export const API_SERVER_CONTACT = defineProblems([
     code: 'apiCertificateRefused',
     check: 'api-certificate',
     seen: "a speaker says that it does not accept the API server's certificate",
-    anchor: GUIDE.running,
     affects: ['installation', 'announcement'],
     cluster: ({ clues }) => refusalsIn(clues),
     node: ({ name, clues }) => failuresOf(name, refusalsIn(clues)),
@@ -31,7 +30,6 @@ export const API_SERVER_CONTACT = defineProblems([
     code: 'controllerRefusesCertificate',
     check: 'api-certificate',
     seen: "the controller says that it does not accept the API server's certificate",
-    anchor: GUIDE.running,
     affects: ['controller'],
     sparesTraffic: true,
     cluster: ({ clues: { controllerCertificate: refused } = {} }) =>

@@ -10,7 +10,7 @@ import { whyWebhookFails } from '../../causes/webhook.ts'
 import { whyNoPod } from '../../causes/workloads.ts'
 import { type Gathered, isLost, namespaceOf } from '../../facts.ts'
 import { fail, pass, skipped, unknown, warn } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 /** Without these, controller and speakers wait and do nothing. */
 const NEEDED = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
@@ -29,7 +29,6 @@ export const INSTALLATION = defineProblems([
     code: 'crdsMissing',
     check: 'crds',
     seen: "the API server does not know one of MetalLB's kinds",
-    anchor: GUIDE.running,
     affects: ['controller', 'installation', 'pool', 'advertisement'],
     cluster({ cluster: { missing = [] } }) {
       const lacking = NEEDED.filter(kind => missing.includes(kind))
@@ -44,7 +43,6 @@ export const INSTALLATION = defineProblems([
     code: 'noController',
     check: 'controller',
     seen: 'the controller has no Pod, or only such as are being deleted',
-    anchor: GUIDE.running,
     affects: ['webhook', 'allocation'],
     sparesTraffic: true,
     cluster({ cluster, clues }) {
@@ -60,7 +58,6 @@ export const INSTALLATION = defineProblems([
     code: 'controllerNodeLost',
     check: 'controller',
     seen: "controller or webhook fail, and the controller's node is not ready, or nobody hears its speaker",
-    anchor: GUIDE.running,
     affects: ['allocation'],
     sparesTraffic: true,
     cluster(gathered) {
@@ -80,7 +77,6 @@ export const INSTALLATION = defineProblems([
     check: 'controller',
     seen: "the controller's Pod is not ready, or nobody renews its Lease",
     unless: 'its whole node is lost',
-    anchor: GUIDE.running,
     isSymptom: true,
     stage: 'controller',
     affects: ['webhook', 'allocation'],
@@ -103,7 +99,6 @@ export const INSTALLATION = defineProblems([
     code: 'leaseOfAnother',
     check: 'controller',
     seen: "the Service waits for an address, and the controller's Lease is held by none of its Pods",
-    anchor: GUIDE.running,
     affects: ['allocation'],
     cluster({ cluster, clues: { leaseHolder } = {} }) {
       const names = podsOf('controller', cluster.pods).map(({ metadata }) => metadata.name)
@@ -120,7 +115,6 @@ export const INSTALLATION = defineProblems([
     code: 'controllerLate',
     check: 'controller',
     seen: "the controller's Lease has expired, but it still answers",
-    anchor: GUIDE.running,
     isSymptom: true,
     stage: 'controller',
     sparesTraffic: true,
@@ -138,7 +132,6 @@ export const INSTALLATION = defineProblems([
     code: 'apiServerSlow',
     check: 'api-server',
     seen: 'the API server takes more than a second for `/version`, twice',
-    anchor: GUIDE.running,
     affects: ['timeouts'],
     sparesTraffic: true,
     cluster({ clues: { slowApiServerMs: ms } = {} }) {
@@ -154,7 +147,6 @@ export const INSTALLATION = defineProblems([
     check: 'webhook',
     seen: 'the API server fails to call the webhook in a dry run',
     unless: 'the controller, which serves it, is not working',
-    anchor: GUIDE.running,
     isSymptom: true,
     stage: 'webhook',
     affects: ['webhook'],
@@ -180,7 +172,6 @@ export const INSTALLATION = defineProblems([
     code: 'versionsDiffer',
     check: 'versions',
     seen: 'the images of controller and speakers have different tags',
-    anchor: GUIDE.running,
     cluster({ cluster: { pods } }) {
       const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].filter(versionOf)
       const versions = groupBy(running, versionOf)
@@ -196,7 +187,6 @@ export const INSTALLATION = defineProblems([
     code: 'nodeAgentProblem',
     check: 'node-agent',
     seen: "a node agent's Pod is not ready, or it reports that a feature cannot work",
-    anchor: GUIDE.running,
     sparesTraffic: true,
     cluster: ({ cluster }) =>
       nodeAgentsOf(cluster).problems.map(({ node, message }) =>
@@ -210,7 +200,6 @@ export const INSTALLATION = defineProblems([
     code: 'secondInstallation',
     check: 'other-installation',
     seen: 'another namespace has speakers for the same class of Services',
-    anchor: GUIDE.running,
     affects: ['allocation', 'address'],
     cluster({ cluster: { otherInstallations: others = [] } }) {
       if (others.length === 0) return undefined

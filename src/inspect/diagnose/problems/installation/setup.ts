@@ -7,14 +7,13 @@ import { wholeLine } from '../../causes/daemon-errors.ts'
 import type { Denial } from '../../evidence.ts'
 import { errorsLoggedBy, type Gathered, lacksHostNetwork } from '../../facts.ts'
 import { type Fault, type Finding, fail, warn } from '../../finding.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const SETUP = defineProblems([
   {
     code: 'controllerSetUpWrong',
     check: 'controller-setup',
     seen: "a flag or a field of the controller's Pods, or a NetworkPolicy, keeps it from its work",
-    anchor: GUIDE.running,
     affects: ['controller', 'webhook', 'allocation'],
     cluster(gathered) {
       const pods = podsOf('controller', gathered.cluster.pods)
@@ -28,7 +27,6 @@ export const SETUP = defineProblems([
     code: 'speakerSetUpWrong',
     check: 'speaker-setup',
     seen: "a flag or a field of a speaker's Pod keeps it from its work",
-    anchor: GUIDE.running,
     affects: [
       'installation',
       'configuration',
@@ -53,7 +51,6 @@ export const SETUP = defineProblems([
     code: 'controllerLacksRights',
     check: 'rights',
     seen: 'the controller does not do its work, and its ServiceAccount is gone or lacks a permission',
-    anchor: GUIDE.running,
     affects: ['controller', 'webhook', 'allocation'],
     cluster: ({ clues }) => denied('controller', clues?.denied?.controller),
   },
@@ -61,7 +58,6 @@ export const SETUP = defineProblems([
     code: 'speakersLackRights',
     check: 'rights',
     seen: 'a speaker does not do its work, and its ServiceAccount is gone or lacks a permission',
-    anchor: GUIDE.running,
     affects: ['installation', 'announcement'],
     cluster: ({ clues }) => denied('speaker', clues?.denied?.speaker),
   },

@@ -14,7 +14,6 @@ export const SILENT_SPEAKERS = defineProblems([
     code: 'noSpeakerAnswers',
     check: 'speakers',
     seen: 'nothing comes back from any speaker',
-    anchor: GUIDE.running,
     isSymptom: true,
     cluster(gathered) {
       if (!areAllSilent(gathered)) return undefined
@@ -52,7 +51,6 @@ export const SILENT_SPEAKERS = defineProblems([
     code: 'speakerHangs',
     check: 'speakers',
     seen: "a speaker answers at none of its ports, and the others do not hear it, while its node's kubelet answers",
-    anchor: GUIDE.running,
     affects: ['installation', 'announcement'],
     cluster: ({ cluster, clues, answers: { views } }) =>
       (clues?.hung ?? [])

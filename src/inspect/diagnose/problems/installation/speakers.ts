@@ -21,7 +21,7 @@ import {
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
 import { lacksFrrDaemon } from '../../foreign/frr.ts'
 import { warningAbout } from '../../foreign/kubernetes.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const SPEAKERS = defineProblems([
   {
@@ -29,7 +29,6 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'no speaker Pod exists, or none is ready',
     unless: 'a speaker runs in a Pod that is not ready',
-    anchor: GUIDE.running,
     isSymptom: true,
     affects: ['installation', 'announcement'],
     cluster(gathered) {
@@ -51,7 +50,6 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: "a speaker's Pod or its node is not ready",
     unless: 'the speaker itself runs',
-    anchor: GUIDE.running,
     isSymptom: true,
     affects: ['announcement'],
     cluster(gathered) {
@@ -73,7 +71,6 @@ export const SPEAKERS = defineProblems([
     code: 'speakerNotReady',
     check: 'speakers',
     seen: 'a speaker runs, but its Pod or its node is not ready',
-    anchor: GUIDE.running,
     isSymptom: true,
     cluster: gathered => notReady(gathered).filter(({ node }) => !isFrrDown(node!, gathered.cluster)),
     node(subject) {
@@ -86,7 +83,6 @@ export const SPEAKERS = defineProblems([
     code: 'frrDown',
     check: 'speakers',
     seen: "the container `frr` of a speaker's Pod does not run",
-    anchor: GUIDE.running,
     affects: ['configuration', 'bgp-advertise'],
     isSymptom: true,
     cluster: gathered => notReady(gathered).filter(({ node }) => isFrrDown(node!, gathered.cluster)),
@@ -95,7 +91,6 @@ export const SPEAKERS = defineProblems([
     code: 'speakerMissing',
     check: 'speakers',
     seen: 'a node fits the DaemonSet of the speakers, and has no Pod of it',
-    anchor: GUIDE.running,
     isSymptom: true,
     affects: ['announcement'],
     cluster: gathered =>
@@ -113,7 +108,6 @@ export const SPEAKERS = defineProblems([
     seen:
       'a label or taint keeps the speakers from a node that alone could announce, ' +
       'or that has an endpoint with `externalTrafficPolicy: Local`',
-    anchor: GUIDE.running,
     affects: ['announcement'],
     service(subject) {
       const local = hasLocalPolicy(subject) ? endpointNodes(subject) : []

@@ -22,7 +22,6 @@ export const INTERFACES = defineProblems([
     code: 'noCarrier',
     check: 'interface',
     seen: 'the interface of the announcing node has no carrier',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'clientReply' },
     isSymptom: true,
     service: subject =>
@@ -36,7 +35,6 @@ export const INTERFACES = defineProblems([
     code: 'ipv6TurnedOff',
     check: 'interface',
     seen: 'the Service has an IPv6 address, and `disable_ipv6` is set on the interface of a node that it needs',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'clientReply' },
     service(subject) {
       const announcing = announcingNodes(subject)
@@ -56,7 +54,6 @@ export const INTERFACES = defineProblems([
     code: 'noLinkLocalAddress',
     check: 'interface',
     seen: 'the interface of the announcing node has no link-local address, and the Service an IPv6 address',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'clientReply' },
     service: subject =>
       ownInterfaces(subject)
@@ -73,7 +70,6 @@ export const INTERFACES = defineProblems([
     code: 'nodeAddressTaken',
     check: 'duplicate',
     seen: 'a second host answers ARP or NDP for the address of a node that announces the Service or has an endpoint',
-    anchor: GUIDE.layer2,
     breaks: { first: 'node', last: 'clientReply' },
     affects: ['installation', 'membership', 'bgp-advertise'],
     service: subject =>
@@ -89,7 +85,6 @@ export const INTERFACES = defineProblems([
     code: 'addressInPodRange',
     check: 'on-link',
     seen: 'an address that is announced by layer 2 is in the Pod range of a node',
-    anchor: GUIDE.layer2,
     breaks: { first: 'router', last: 'link' },
     service: subject =>
       (layer2Nodes(subject).length > 0 ? addressesOf(subject) : []).flatMap(ip => {
@@ -105,7 +100,6 @@ export const INTERFACES = defineProblems([
     code: 'ownerInOtherNetwork',
     check: 'interface',
     seen: 'other nodes have an interface in the subnet of the address, and the announcing node has none',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'clientReply' },
     isSymptom: true,
     service(subject) {
@@ -128,7 +122,6 @@ export const INTERFACES = defineProblems([
     code: 'arpTurnedOff',
     check: 'interface',
     seen: 'the interface of the announcing node has the flag NOARP',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'clientReply' },
     affects: ['membership'],
     service: subject =>
@@ -144,7 +137,6 @@ export const INTERFACES = defineProblems([
     code: 'wirelessInterface',
     check: 'interface',
     seen: 'the interface of the announcing node is wireless, and not promiscuous',
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'arpRequest' },
     service: subject =>
       ownInterfaces(subject)
@@ -177,7 +169,6 @@ export const INTERFACES = defineProblems([
     code: 'interfaceExcluded',
     check: 'interface',
     seen: "`excludel2.yaml` excludes the announcing node's interface in the network of the address",
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'link' },
     service: subject =>
       entries(subject).flatMap(({ node, interfaces }) => {

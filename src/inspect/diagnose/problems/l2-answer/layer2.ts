@@ -6,14 +6,13 @@ import { layer2Nodes, noAnnouncer, notProbed, probeOn, type ServiceSubject } fro
 import { type Details, fail, pass, skipped, unknown, warn } from '../../finding.ts'
 import { returnedTrips, spoofedReplies } from '../../path/clients.ts'
 import { protocolOf, resolutionsIn, undisputed } from '../../path/neighbor-answers.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const LAYER2 = defineProblems([
   {
     code: 'addressConflict',
     check: 'duplicate',
     seen: 'a host answers for the address although it does not announce it',
-    anchor: GUIDE.layer2,
     breaks: { first: 'node', last: 'forwarded' },
     isSymptom: true,
     stage: 'address',
@@ -35,7 +34,6 @@ export const LAYER2 = defineProblems([
     code: 'reservedAddress',
     check: 'reserved',
     seen: "the address is the first or the last of the nodes' subnet",
-    anchor: GUIDE.layer2,
     breaks: { first: 'router', last: 'forwarded' },
     service: subject =>
       resolutionsIn(subject).flatMap(({ ip, others, reserved }) => {
@@ -57,7 +55,6 @@ export const LAYER2 = defineProblems([
     check: 'on-link',
     seen: 'the address is in no subnet of the nodes',
     unless: 'the reply of `--client` or of the gateway to a ping from the address arrives',
-    anchor: GUIDE.layer2,
     breaks: { first: 'router', last: 'router', isExternal: true },
     isSymptom: true,
     stage: 'address',
@@ -83,7 +80,6 @@ export const LAYER2 = defineProblems([
     code: 'wrongInterface',
     check: 'answers',
     seen: "the L2Advertisement names interfaces, and the address's subnet is on another one",
-    anchor: GUIDE.layer2,
     breaks: { first: 'arpRequest', last: 'link' },
     service: subject =>
       subject.answers.views.flatMap(({ node, verdict }) => {

@@ -4,10 +4,10 @@ import { probeOn, type ServiceSubject } from '../../facts.ts'
 import { type Description, lossProblem, sendersOf } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
 import { namedInterfaces, protocolOf } from '../../path/neighbor-answers.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
-const OF_NODES = { check: 'answers', anchor: GUIDE.layer2 } as const
-const OF_CLIENT = { check: 'real-client', anchor: GUIDE.layer2, stage: 'client' } as const
+const OF_NODES = { check: 'answers' } as const
+const OF_CLIENT = { check: 'real-client', stage: 'client' } as const
 
 export const UNANSWERED = defineProblems([
   lossProblem({

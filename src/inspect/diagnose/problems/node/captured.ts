@@ -8,7 +8,7 @@ import { flowOf, lossProblem } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
 import { protocolOf } from '../../path/neighbor-answers.ts'
 import { capturedRequests, hasMissedPackets } from '../../path/sources/capture.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 const CHECK = 'real-client'
 const ONLY_CONNECTIONS = [
@@ -71,7 +71,6 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     code: 'clientNotSeen',
     check: CHECK,
     seen: 'with `--wait-for-client`: no connection arrives on any node that listens',
-    anchor: GUIDE.traffic,
     isSymptom: true,
     stage: 'client',
     service(subject) {

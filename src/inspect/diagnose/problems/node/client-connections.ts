@@ -6,7 +6,7 @@ import { type Candidate, pass, unknown } from '../../finding.ts'
 import { capturedConnections, portWithoutReset, returnedTrips } from '../../path/clients.ts'
 import { lossProblem } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 const CHECK = 'client-connects'
 
@@ -74,7 +74,6 @@ export const CLIENT_CONNECTIONS = defineProblems([
     check: CHECK,
     seen: 'the Service has `loadBalancerSourceRanges`, and a router between `--client` and the nodes may translate it',
     unless: 'a real connection of the client was made or seen',
-    anchor: GUIDE.traffic,
     service(subject) {
       const { client, service, clientConnections } = subject
       if (client === undefined || !isLetIn(client, service) || !mayBeTranslated(subject)) return undefined

@@ -8,7 +8,7 @@ import { addressesOf, isInRange, isLetIn, realClientAdvice, type ServiceSubject,
 import { type Finding, fail, skipped, unknown, warn } from '../../finding.ts'
 import { capturedConnections, severityOn } from '../../path/clients.ts'
 import { entries, reachOfAll } from '../../path/entry-nodes.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 const DEFAULT_CLIENTS = 'clients behind the default route'
 const ENABLE_RETURN_PATH =
@@ -19,7 +19,6 @@ export const CLIENTS = defineProblems([
     code: 'clientOfOtherFamily',
     check: 'client',
     seen: 'the Service has no address of the family of `--client`',
-    anchor: GUIDE.traffic,
     breaks: { first: 'sent', last: 'forwarded', isExternal: true },
     service(subject) {
       const { client } = subject
@@ -36,7 +35,6 @@ export const CLIENTS = defineProblems([
     code: 'clientNotAllowed',
     check: 'client',
     seen: "`--client` is in none of the Service's `loadBalancerSourceRanges`",
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'forwarded', isExternal: true },
     service(subject) {
       const { client, service } = subject
@@ -51,7 +49,6 @@ export const CLIENTS = defineProblems([
     code: 'clientInPodRange',
     check: 'return-path',
     seen: '`--client` answers no ping, and is in the Pod range of a node or has the route of its Pods',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'clientReply', isExternal: true },
     service(subject) {
       const { client } = subject
@@ -70,7 +67,6 @@ export const CLIENTS = defineProblems([
     check: 'return-path',
     seen: 'an announcing node has no route to `--client`, or lacks the default route that other nodes have',
     unless: 'the return path leads replies back',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'replySent', isExternal: true },
     service: subject =>
       entries(subject).flatMap(({ node, clients, hasReturnPath }) =>
@@ -84,7 +80,6 @@ export const CLIENTS = defineProblems([
     code: 'reversePathFilter',
     check: 'return-path',
     seen: '`rp_filter` drops requests, because replies would leave by another interface',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'clientReply', isExternal: true },
     service: subject =>
       entries(subject).flatMap(facts => filtered(facts, subject.client, severityOn(facts.node, subject))),
@@ -95,7 +90,6 @@ export const CLIENTS = defineProblems([
     check: 'return-path',
     seen: 'replies leave by an interface on which no request for the address arrives',
     unless: 'the return path leads replies back',
-    anchor: GUIDE.traffic,
     breaks: { first: 'clientReply', last: 'clientReply', isExternal: true },
     service: subject =>
       entries(subject).flatMap(({ node, clients, hasReturnPath }) => {

@@ -8,7 +8,7 @@ import { entries } from '../../path/entry-nodes.ts'
 import { isForwarded } from '../../path/locate.ts'
 import { crosses, mayEndAt } from '../../path/model.ts'
 import { pathOf } from '../../path/observe.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 /** If this share of the conntrack table is in use, a burst can fill it. */
 const NEARLY_FULL = 0.95
@@ -21,7 +21,6 @@ export const NODE = defineProblems([
     check: 'forwarding',
     seen: 'the kernel does not forward packets that arrive on the interface',
     unless: 'test packets from other nodes pass the node',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'pod' },
     service: subject => [
       ...entries(subject)
@@ -48,7 +47,6 @@ export const NODE = defineProblems([
     code: 'conntrackFull',
     check: 'conntrack',
     seen: 'the table of tracked connections is at least 95 % full',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'podReply' },
     service: subject =>
       entries(subject).flatMap(({ node, tracked }) => {
@@ -65,7 +63,6 @@ export const NODE = defineProblems([
     check: 'kube-proxy',
     seen: 'the Service has a label for which kube-proxy makes no rules',
     unless: 'another proxy forwards its connections',
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'forwarded' },
     service(subject) {
       const { labels = {} } = subject.service.metadata
@@ -81,7 +78,6 @@ export const NODE = defineProblems([
     code: 'testUnfinished',
     check: 'tests',
     seen: 'a speaker has refused a test, or has not finished it in time',
-    anchor: GUIDE.traffic,
     service({ probes }) {
       const gaps = gapsIn(probes).filter(({ isUnreachable }) => isUnreachable || probes!.answers.length > 0)
       if (gaps.length === 0) return undefined

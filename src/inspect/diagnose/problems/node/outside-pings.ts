@@ -10,7 +10,7 @@ import { lossProblem } from '../../path/losses.ts'
 import type { Loss } from '../../path/model.ts'
 import { macOfAddress, protocolOf } from '../../path/neighbor-answers.ts'
 import { pathOf } from '../../path/observe.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 /** A router that only forbids a ping may let connections pass. */
 const ROUTING_ERRORS: Partial<Record<Rejection, string>> = {
@@ -24,7 +24,6 @@ export const OUTSIDE_PINGS = defineProblems([
     code: 'routerCannotReachClient',
     check: 'round-trip',
     seen: 'a router answers a ping to `--client` with an ICMP error that says there is no route',
-    anchor: GUIDE.traffic,
     breaks: { first: 'router', last: 'clientReply', isExternal: true },
     service(subject) {
       // A node's own kernel sends such errors too.
@@ -62,7 +61,6 @@ export const OUTSIDE_PINGS = defineProblems([
     check: 'round-trip',
     seen: '`--client` answers neither pings nor a test connection, so its path to the address is not known',
     unless: '`metallbctl` runs on it, and connects',
-    anchor: GUIDE.traffic,
     breaks: { first: 'router', last: 'router', isExternal: true },
     isSymptom: true,
     stage: 'client',
@@ -105,7 +103,6 @@ export const OUTSIDE_PINGS = defineProblems([
     check: 'client-port',
     seen: "`--client` replies to a ping from the Service's address, and its reset of a test connection does not arrive",
     unless: 'a real connection of it was tried, or seen to arrive',
-    anchor: GUIDE.traffic,
     breaksClients: true,
     service(subject) {
       if (subject.clientConnections !== undefined) return undefined

@@ -14,7 +14,6 @@ export const RETURN_ROUTES = defineProblems([
     check: 'return-path',
     seen: 'the gateway of an announcing node towards clients answers neither a ping nor ARP or NDP',
     unless: 'the return path leads replies back',
-    anchor: GUIDE.traffic,
     breaks: { first: 'replySent', last: 'clientReply', isExternal: true },
     service: subject =>
       returnRoutes(subject).flatMap(({ node, to, address, gateway, interface: name, isNextHopMissing }) => {
@@ -72,7 +71,6 @@ export const RETURN_ROUTES = defineProblems([
     code: 'neighborEntryWrong',
     check: 'return-path',
     seen: 'an announcing node sends replies to a MAC that does not answer for the client or its gateway, or two do',
-    anchor: GUIDE.traffic,
     breaks: { first: 'replySent', last: 'clientReply', isExternal: true },
     affects: ['bgp-advertise'],
     service: subject =>
@@ -101,7 +99,6 @@ export const RETURN_ROUTES = defineProblems([
     code: 'repliesMisrouted',
     check: 'return-path',
     seen: 'an announcing node sends the replies of Pods to a client by another route than its own packets',
-    anchor: GUIDE.traffic,
     breaks: { first: 'replySent', last: 'clientReply', isExternal: true },
     service: subject =>
       returnRoutes(subject).flatMap(route => {

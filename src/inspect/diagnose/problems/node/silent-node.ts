@@ -3,7 +3,7 @@ import { isLost } from '../../facts.ts'
 import { warn } from '../../finding.ts'
 import { whyOutOfReach } from '../../path/suspects.ts'
 import { testedIn } from '../../path/tested-endpoints.ts'
-import { defineProblems, GUIDE } from '../../problem.ts'
+import { defineProblems } from '../../problem.ts'
 
 export const SILENT_NODE = defineProblems([
   {
@@ -11,7 +11,6 @@ export const SILENT_NODE = defineProblems([
     check: 'node-reached',
     seen: 'neither the API server nor another speaker reaches a node, and a Pod there is still an endpoint',
     unless: 'its kubelet answers',
-    anchor: GUIDE.traffic,
     breaks: { first: 'podNode', last: 'podReply' },
     affects: ['installation'],
     service: subject =>
@@ -30,7 +29,6 @@ export const SILENT_NODE = defineProblems([
     code: 'kubeProxyDown',
     check: 'kube-proxy',
     seen: "a speaker cannot be queried, and kube-proxy's health port fails on its node and not on another",
-    anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'forwarded' },
     affects: ['installation'],
     service: ({ probes }) =>
