@@ -1,9 +1,8 @@
 /** `metallbctl`. Only the called command is loaded, so that it starts quickly. */
 
-import { table } from '../adapters/system/terminal.ts'
 import { nearest } from '../core/text/nearest.ts'
 import { commonFlagIn, type Description, EXIT, helpOf } from './cli/command.ts'
-import { type CommandName, SUMMARIES } from './cli/summaries.ts'
+import { type CommandName, GROUPS, SUMMARIES } from './cli/summaries.ts'
 import { versionText } from './version.ts'
 
 interface Program {
@@ -89,10 +88,14 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
 const VERSION = `metallbctl ${versionText()}\n`
 
 function help(): string {
-  const commands = table(Object.entries(SUMMARIES), '  ')
+  const width = Math.max(...Object.keys(SUMMARIES).map(name => name.length))
+  const groups = Object.entries(GROUPS).map(([heading, summaries]) => {
+    const lines = Object.entries(summaries).map(([name, summary]) => `  ${name.padEnd(width)}  ${summary}\n`)
+    return `${heading}:\n${lines.join('')}\n`
+  })
   return (
-    `metallbctl examines and tests MetalLB.\n\nCommands:\n${commands}\n\n` +
-    'Run metallbctl COMMAND --help for its flags, metallbctl --version for the version.\n'
+    `metallbctl examines and tests MetalLB.\n\n${groups.join('')}` +
+    'Run metallbctl COMMAND --help for its examples and flags, metallbctl --version for the version.\n'
   )
 }
 

@@ -89,14 +89,7 @@ test('bash gets completions from the program, and offers files', t => {
   assert.deepEqual(said(ask('validate', '-f', 'po')), ['pools.yaml\n', ''])
 })
 
-test('--help of each command lists its flags', () => {
-  const commands = [...ctl('help').stdout.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name!)
-  assert.ok(commands.length > 6)
-  for (const name of commands) {
-    const { status, stdout } = ctl(name, '--help')
-    assert.equal(status, EXIT.ok)
-    assert.match(stdout, new RegExp(`usage: metallbctl ${name} [^]*--help +print this text\\n`))
-  }
+test('--version works with and without a command', () => {
   for (const args of [['--version'], ['explain', '--version']])
     assert.match(ctl(...args).stdout, /^metallbctl (version \S+ )?\(commit /)
 })

@@ -1,5 +1,6 @@
 /** The form of metallbctl's commands. Parsing, `--help` and shell completion use the same description of the flags. */
 import { type ParseArgsOptionDescriptor, parseArgs } from 'node:util'
+import { table } from '../../adapters/system/terminal.ts'
 import { nearest } from '../../core/text/nearest.ts'
 import type { CommandName } from './summaries.ts'
 
@@ -11,6 +12,8 @@ export interface Flag extends ParseArgsOptionDescriptor {
   /** Placeholder for the value in the help. The shell completes FILE and DIR as paths. */
   readonly value?: string
   readonly choices?: readonly string[]
+  /** It says how to reach the cluster or its speakers. The help lists such flags apart. */
+  readonly isForConnection?: true
 }
 
 export type Flags = Readonly<Record<string, Flag>>
@@ -23,6 +26,8 @@ export interface Description<F extends Flags = Flags> {
   readonly name: CommandName
   /** The usage lines, without `metallbctl` and the name. */
   readonly forms: readonly string[]
+  /** One or two common uses, also without `metallbctl` and the name. */
+  readonly examples: readonly string[]
   /** Arguments that the shell completes. */
   readonly words?: readonly string[]
   /** Only one of these words may be given. */
@@ -96,11 +101,23 @@ export function usageOf({ name, forms }: Pick<Description, 'name' | 'forms'>): s
 }
 
 export function helpOf(command: Description, summary: string): string {
-  const flags = Object.entries({ ...command.flags, ...COMMON_FLAGS })
-  const rows = flags.map(([name, flag]): [string, string] => [flagText(name, flag), flagHelp(flag)])
-  const width = Math.max(...rows.map(([flag]) => flag.length))
-  const lines = rows.map(([flag, help]) => `  ${flag.padEnd(width)}  ${help}`)
-  return `${summary}\n\n${usageOf(command)}\n${lines.join('\n')}\n`
+  const flags = Object.entries<Flag>({ ...command.flags, ...COMMON_FLAGS })
+  const own = flags.filter(([, flag]) => !flag.isForConnection)
+  const connection = flags.filter(([, flag]) => flag.isForConnection)
+  const examples = command.examples.map(example => `  metallbctl ${command.name} ${example}\n`)
+  const sections = [
+    `${summary}\n`,
+    usageOf(command),
+    `Examples:\n${examples.join('')}`,
+    `Flags:\n${flagTable(own)}\n`,
+    ...(connection.length > 0 ? [`Connection flags:\n${flagTable(connection)}\n`] : []),
+  ]
+  return sections.join('\n')
+}
+
+function flagTable(flags: readonly [name: string, flag: Flag][]): string {
+  const rows = flags.map(([name, flag]) => [flagText(name, flag), flagHelp(flag)])
+  return table(rows, '  ')
 }
 
 function flagText(name: string, { type, short, value = 'TEXT', choices }: Flag): string {

@@ -66,6 +66,7 @@ const SCRIPTS: Readonly<Record<string, string>> = { bash: BASH, zsh: ZSH, fish: 
 export const COMPLETION: Command<Record<never, never>> = {
   name: 'completion',
   forms: Object.keys(SCRIPTS),
+  examples: ['bash'],
   words: Object.keys(SCRIPTS),
   flags: {},
   async run({ positionals: [shell = '', ...more] }) {

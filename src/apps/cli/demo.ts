@@ -32,6 +32,7 @@ const FLAGS = {
 export const DEMO: Description<typeof FLAGS> = {
   name: 'demo',
   forms: ['[--keep] [--ui] [--name NAME] [--nodes N]'],
+  examples: ['--keep --ui'],
   flags: FLAGS,
 }
 

@@ -43,6 +43,7 @@ type Values = Given<typeof FLAGS>['values'] & { readonly file: readonly string[]
 export const PLAN: Command<typeof FLAGS> = {
   name: 'plan',
   forms: ['-f FILE|DIR|-… [--with CHANGE.yaml]…', '--live [--with CHANGE.yaml]…'],
+  examples: ['--live --with pools.yaml'],
   flags: FLAGS,
   async run({ values, positionals }) {
     const file = [...(values.file ?? []), ...positionals]

@@ -30,6 +30,7 @@ const FAMILIES: Readonly<Record<string, Family>> = { arp: 'ipv4', ndp: 'ipv6' }
 export const PROBE: Command<typeof FLAGS> = {
   name: 'probe',
   forms: ['arp IPV4-ADDRESS', 'ndp IPV6-ADDRESS'],
+  examples: ['arp 192.0.2.10', 'ndp 2001:db8::10'],
   words: ['arp', 'ndp'],
   flags: FLAGS,
   async run({ values, positionals: [protocol = '', text = '', ...more] }) {

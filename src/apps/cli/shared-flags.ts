@@ -22,8 +22,13 @@ export const OUTPUT = {
 } as const satisfies Flags
 
 export const CLUSTER = {
-  kubeconfig: { type: 'string', value: 'FILE', help: 'kubeconfig file (default: as kubectl)' },
-  context: { type: 'string', value: 'NAME', help: 'context of the kubeconfig (default: the current one)' },
+  kubeconfig: { type: 'string', value: 'FILE', help: 'kubeconfig file (default: as kubectl)', isForConnection: true },
+  context: {
+    type: 'string',
+    value: 'NAME',
+    help: 'context of the kubeconfig (default: the current one)',
+    isForConnection: true,
+  },
 } as const satisfies Flags
 
 export const INSTALLATION = {
@@ -31,25 +36,33 @@ export const INSTALLATION = {
     type: 'string',
     value: 'NAME',
     help: 'namespace of MetalLB (default: where speakers run, or metallb-system)',
+    isForConnection: true,
   },
 } as const satisfies Flags
 
 /** For commands without another use of `--namespace`. */
 export const INSTALLATION_ONLY = {
   namespace: { ...INSTALLATION['metallb-namespace'], short: 'n' },
-  'metallb-namespace': { type: 'string', value: 'NAME', help: 'same as --namespace' },
+  'metallb-namespace': { type: 'string', value: 'NAME', help: 'same as --namespace', isForConnection: true },
 } as const satisfies Flags
 
 export const SPEAKERS = {
-  port: { type: 'string', value: 'NUMBER', help: 'metrics port of the speakers (default: --port of their Pods)' },
+  port: {
+    type: 'string',
+    value: 'NUMBER',
+    help: 'metrics port of the speakers (default: --port of their Pods)',
+    isForConnection: true,
+  },
   'speaker-ca': {
     type: 'string',
     value: 'FILE',
     help: "CA certificate for the speakers' certificates",
+    isForConnection: true,
   },
   'insecure-skip-speaker-tls-verify': {
     type: 'boolean',
     default: false,
     help: 'accept any certificate; your token may reach a wrong server',
+    isForConnection: true,
   },
 } as const satisfies Flags

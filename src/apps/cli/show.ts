@@ -26,6 +26,7 @@ type Values = Given<typeof FLAGS>['values']
 export const SHOW: Command<typeof FLAGS> = {
   name: 'show',
   forms: ['bgp summary|neighbor [ADDRESS]|ipv4|ipv6|running-config|bfd'],
+  examples: ['bgp summary', 'bgp neighbor 192.0.2.1'],
   words: ['bgp', 'summary', 'neighbor', 'ipv4', 'ipv6', 'running-config', 'bfd'],
   flags: FLAGS,
   async run({ values, positionals: words }) {

@@ -28,6 +28,7 @@ const FLAGS = {
 export const UI: Command<typeof FLAGS> = {
   name: 'ui',
   forms: ['[--listen PORT] [--no-browser] [-n NAMESPACE]', '--lab NAME'],
+  examples: ['--listen 8080 --no-browser'],
   flags: FLAGS,
   async run({ values, positionals }) {
     if (positionals.length > 0) throw new UsageError(`unexpected argument "${positionals[0]}"`)

@@ -35,6 +35,7 @@ const FLAGS = {
 export const BUNDLE: Command<typeof FLAGS> = {
   name: 'bundle',
   forms: ['[--service NAMESPACE/NAME] [-o FILE]'],
+  examples: ['--service shop/web'],
   flags: FLAGS,
   async run({ values, positionals }) {
     if (positionals.length > 0) throw new UsageError(`bundle ${positionals.join(' ')}: it takes flags only`)

@@ -39,6 +39,7 @@ type Values = Given<typeof FLAGS>['values']
 export const CONVERT: Command<typeof FLAGS> = {
   name: 'convert',
   forms: ['-f FILE|DIR|-… --to v1beta1|v1beta2 [-o FILE]', 'configmap -f FILE|- [-o FILE]'],
+  examples: ['configmap -f config.yaml -o metallb.yaml', '-f peers.yaml --to v1beta2'],
   words: ['configmap'],
   flags: FLAGS,
   async run({ values, positionals: [what, ...others] }) {

@@ -92,6 +92,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
     'peer NAME',
     'config',
   ],
+  examples: ['service shop/web', 'service shop/web --wait-for-client --client 192.0.2.77'],
   words: ['service', ...TOPICS],
   flags: FLAGS,
   async run({ values, positionals }) {

@@ -26,6 +26,7 @@ const FLAGS = {
 export const EXPLAIN: Command<typeof FLAGS> = {
   name: 'explain',
   forms: ['service NAMESPACE/NAME', 'service NAME -n NAMESPACE', 'service NAMESPACE/NAME -f FILE|DIR|-…', 'ADDRESS'],
+  examples: ['service shop/web', '192.0.2.10'],
   words: ['service'],
   flags: FLAGS,
   async run({ values, positionals }) {

@@ -30,6 +30,7 @@ const PLURALS = TABLES.map(({ names }) => names[0])
 export const GET: Command<typeof FLAGS> = {
   name: 'get',
   forms: ['addresses [ADDRESS|SERVICE…] [-n NAMESPACE]', 'pools [NAME…]', 'nodes [NAME…]'],
+  examples: ['addresses -n shop', 'pools -o wide'],
   words: PLURALS,
   takesOneWord: true,
   flags: FLAGS,

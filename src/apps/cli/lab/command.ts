@@ -41,6 +41,7 @@ const UP = {
 export const LAB: Description = {
   name: 'lab',
   forms: ROWS.map(([verb, usage]) => `${verb} ${usage}`.trimEnd()),
+  examples: ['up --nodes 2', 'kill node1'],
   words: ROWS.map(([verb]) => verb!),
   flags: { ...NAME, ...UP },
 }

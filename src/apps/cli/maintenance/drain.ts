@@ -22,6 +22,7 @@ const DRAIN_FLAGS = {
 export const DRAIN: Command<typeof DRAIN_FLAGS> = {
   name: 'drain',
   forms: ['NODE [--wait-for-connections] [--timeout DURATION]'],
+  examples: ['node1', 'node1 --wait-for-connections --timeout 10m'],
   flags: DRAIN_FLAGS,
   async run({ values, positionals }) {
     const node = nodeOf(positionals)
@@ -33,6 +34,7 @@ export const DRAIN: Command<typeof DRAIN_FLAGS> = {
 export const UNDRAIN: Command<typeof FLAGS> = {
   name: 'undrain',
   forms: ['NODE [--timeout DURATION]'],
+  examples: ['node1'],
   flags: FLAGS,
   async run({ values, positionals }) {
     const change = labelChange(nodeOf(positionals), false)

@@ -21,6 +21,7 @@ const FLAGS = {
 export const MOVE: Command<typeof FLAGS> = {
   name: 'move',
   forms: ['service NAMESPACE/NAME --to NODE [--timeout DURATION]', 'service NAMESPACE/NAME --clear'],
+  examples: ['service shop/web --to node2', 'service shop/web --clear'],
   words: ['service'],
   flags: FLAGS,
   async run({ values, positionals }) {

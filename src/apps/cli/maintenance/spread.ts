@@ -14,6 +14,7 @@ const FLAGS = {
 export const SPREAD: Command<typeof FLAGS> = {
   name: 'spread',
   forms: ['[--timeout DURATION]'],
+  examples: ['--timeout 2m'],
   flags: FLAGS,
   async run({ values, positionals }) {
     if (positionals.length > 0) throw new UsageError('spread takes no arguments: it applies to all Services')

@@ -30,6 +30,7 @@ const AGAIN_MS = 1000
 export const STATUS: Command<typeof FLAGS> = {
   name: 'status',
   forms: ['[-n NAMESPACE] [-l LABELS]', '--wait [--timeout DURATION]', '-f BUNDLE|FILE|DIR|-…'],
+  examples: ['-n shop', '--wait --timeout 2m'],
   flags: FLAGS,
   async run({ values, positionals }) {
     const { wait, watch, file } = values

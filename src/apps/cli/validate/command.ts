@@ -45,6 +45,7 @@ type Values = Given<typeof FLAGS>['values']
 export const VALIDATE: Command<typeof FLAGS> = {
   name: 'validate',
   forms: ['-f FILE|DIR|-…', '--live', '--diff -f FILE|DIR|-…'],
+  examples: ['-f metallb.yaml', '--diff -f metallb.yaml'],
   flags: FLAGS,
   async run({ values, positionals }) {
     const file = [...(values.file ?? []), ...positionals]
