@@ -116,7 +116,7 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
     name: 'an unhealthy kube-proxy',
     given: { report: { forwarding: 'failed' } },
     both:
-      'nodeNotForwarding Node node-a: ' +
+      'nodeNotForwarding ' +
       'kube-proxy on node node-a fails its health check, so the node may not forward Service traffic',
   },
   {
@@ -132,15 +132,15 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
   {
     name: 'the label that drains',
     given: { node: { labels: { [DRAIN_LABEL]: '' } } },
-    layer2: 'nodeDrained Node node-a: node node-a is labelled metallb.io/drain',
+    layer2: 'nodeDrained node node-a is labelled metallb.io/drain',
     bgp:
-      'nodeDrained Node node-a: node node-a is labelled metallb.io/drain: ' +
+      'nodeDrained node node-a is labelled metallb.io/drain: ' +
       'routers should prefer other nodes (GRACEFUL_SHUTDOWN)',
   },
   {
     name: 'a cordon',
     given: { node: { unschedulable: true }, report: { drainCordoned: true } },
-    layer2: 'nodeDrained Node node-a: node node-a is cordoned',
+    layer2: 'nodeDrained node node-a is cordoned',
     bgp: 'owner announces 192.168.1.240/32',
   },
   {
@@ -189,7 +189,7 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
   {
     name: 'no Node object',
     given: { nodes: [aNode('node-b')] },
-    layer2: 'nodeMissing Node node-a: node node-a has no Node object, and another node can announce the service',
+    layer2: 'nodeMissing node node-a has no Node object, and another node can announce the service',
   },
   {
     name: 'no Node object and no memberlist',
@@ -199,8 +199,7 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
   {
     name: 'hold-down',
     given: { held: ['node-a'] },
-    layer2:
-      'heldDown Node node-a: node node-a came back a short time ago and does not take addresses back yet (--hold-down)',
+    layer2: 'heldDown node node-a came back a short time ago and does not take addresses back yet (--hold-down)',
   },
   {
     name: 'another preferred node',
@@ -217,7 +216,7 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
     name: 'no other candidate, and a drain',
     given: { members: ['node-a'], node: { labels: { [DRAIN_LABEL]: '' } } },
     layer2:
-      'nodeDrained Node node-a: node node-a is labelled metallb.io/drain; it still announces, because no other ' +
+      'nodeDrained node node-a is labelled metallb.io/drain; it still announces, because no other ' +
       'candidate is better',
   },
   {

@@ -43,6 +43,8 @@ export function wordingOf({ message, statement = message, cause, fix }: Reason<s
 /** `IPAddressPool metallb-system/blue spec.autoAssign: not used for automatic assignment` */
 export function formatReason({ object, field, message }: Omit<Reason, 'code'>): string {
   if (object === undefined) return message
+  // Many messages about a node name it, because events and logs show them without their object.
+  if (object.kind === 'Node' && !field && message.includes(`node ${object.name} `)) return message
   const name = object.namespace ? `${object.namespace}/${object.name}` : object.name
   return `${object.kind} ${name}${field ? ` ${field}` : ''}: ${message}`
 }

@@ -109,7 +109,7 @@ test('the path of a Service that works names what stands at each link', () => {
     'advertisement pass',
     'node pass',
     'router skipped',
-    'endpoints pass',
+    'endpoints skipped',
   ])
 })
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
+import { nodeOutdated } from '../../core/announcement/index.ts'
 import {
   aCluster,
   answeredBy,
@@ -8,6 +9,7 @@ import {
   BY_BGP,
   byNode,
   type Fault,
+  FORWARDING,
   IP,
   OVERLAPPING,
   probed,
@@ -134,4 +136,26 @@ test('endpoints that only got an empty datagram are not shown as working', () =>
   const statusWith = (protocol?: 'UDP') =>
     path(probed(byNode(() => ({ connections: [{ ...TO.endpoint, protocol }] })))).links.at(-1)!.status
   assert.deepEqual([statusWith(), statusWith('UDP')], ['pass', 'skipped'])
+})
+
+test('endpoints are not shown as working before a test', () => {
+  const { status, names } = path({ views: VIEWS }).links.at(-1)!
+  assert.deepEqual([status, names], ['skipped', ['10.0.0.1 on n2']])
+})
+
+test('the node on the path has a warning for its own trouble, and not for that of another node', () => {
+  const linkWith = (troubled: string) => {
+    const reports = byNode(name => (name === troubled ? { ...FORWARDING, forwarding: 'failed' as const } : FORWARDING))
+    const views = [aView('n1', { layer2: true, speaker: { reports } }), aView('n2'), aView('n3')]
+    const { status, names, checks } = path({ views }).links.find(({ link }) => link === 'node')!
+    return [status, names, checks.filter(check => check.status === 'warn').map(check => check.node)]
+  }
+  assert.deepEqual(linkWith('n1'), ['warn', ['n1'], ['n1']])
+  assert.deepEqual(linkWith('n2'), ['pass', ['n1'], ['n2']])
+})
+
+test('a reason names its node once', () => {
+  const views = [aView('n1', { layer2: true }), aView('n2', { layer2: nodeOutdated('n2') })]
+  const { why } = path({ views }).decisions.find(decision => decision.node === 'n2')!
+  assert.match(why, /^node n2 has been without the API server/)
 })

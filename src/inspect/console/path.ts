@@ -80,10 +80,12 @@ function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {
 }
 
 function statusOf(link: PathStep['link'], checks: readonly Check[], names: readonly string[]): Status {
-  const worst = worstOf(checks)
+  // This link shows the nodes that announce, so a warning about another node is only listed among the findings.
+  const isAboutOtherNode = ({ status, node }: Check) =>
+    link === 'node' && status === 'warn' && node !== undefined && names.length > 0 && !names.includes(node)
+  const worst = worstOf(checks.filter(check => !isAboutOtherNode(check)))
   // The speakers may be healthy, but without a node that announces the Service this link carries nothing.
   if (link === 'node' && worst === 'pass' && names.length === 0) return 'skipped'
-  // An advertisement that selects the Service works, and Kubernetes knows whether endpoints are ready. Neither has a
-  // check of its own.
-  return worst === 'skipped' && names.length > 0 && link !== 'router' ? 'pass' : worst
+  // An advertisement that selects the Service works. It has no check of its own.
+  return worst === 'skipped' && names.length > 0 && link === 'advertisement' ? 'pass' : worst
 }
