@@ -61,9 +61,9 @@ export function diagnoseService(
   return { ...diagnosis, verdict: { ...verdict, fix, outside: outsideOf(subject) } }
 }
 
-/** The checks that concern every Service. */
-export function checkInstallation(gathered: Gathered): Check[] {
-  return checksOf('installation', TABLE.installation, row => row.cluster?.(gathered))
+/** The checks of a phase that concern every Service. */
+export function checkCluster(phase: Phase, gathered: Gathered): Check[] {
+  return withEffectsMarked(checksOf(phase, TABLE[phase], row => row.cluster?.(gathered)))
 }
 
 /** What keeps one node from announcing and forwarding. */

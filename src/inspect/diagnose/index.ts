@@ -1,5 +1,4 @@
 export { adviceAgainst, adviceOnUnsentFamily, CLASS_ADVICE, culpritOf } from './causes/advice.ts'
-export { differingKeys } from './causes/memberlist-keys.ts'
 export { CONFIGURATION_KINDS } from './causes/processes.ts'
 export { missedNodes } from './causes/selectors.ts'
 export { routerName, specOf } from './causes/sessions.ts'
@@ -11,7 +10,7 @@ export { evidenceAboutCluster } from './collect/read-evidence.ts'
 export { waitForClient } from './collect/wait-for-client.ts'
 export { watchService } from './collect/watch-service.ts'
 export {
-  checkInstallation,
+  checkCluster,
   type Diagnosis,
   diagnoseConfig,
   diagnoseNode,
@@ -20,7 +19,7 @@ export {
 } from './diagnose.ts'
 export type { Evidence } from './evidence.ts'
 export type { ConfigSubject, Gathered, NodeSubject } from './facts.ts'
-export { PHASES, type Phase, type Status, worstOf } from './finding.ts'
+export { PHASES, type Phase, type Status, sentenceOf, worstOf } from './finding.ts'
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'
 export { PROBLEMS, type ProblemCode } from './problems/table.ts'

@@ -15,6 +15,7 @@ export {
 } from './explain.ts'
 export { membersOf, runningOnUnreadyNodes, whyDown } from './members.ts'
 export { nodeAgentsOf } from './node-agents.ts'
+export { needsLayer2In, ONLY_ROUTED, unreachedInSubnet } from './only-routed.ts'
 export { awaitedKeyIn, pullErrorOf } from './pod-start.ts'
 export { whyIdle } from './processes.ts'
 export {

@@ -1,14 +1,16 @@
 /** Problems of speakers that do not form one cluster. */
-import { differingKeys } from '../diagnose/index.ts'
+import { checkCluster } from '../diagnose/index.ts'
+import { NOT_QUERIED } from '../source/index.ts'
 import type { Observed } from './observed.ts'
-import type { Found } from './problem-row.ts'
+import { type Found, foundBy } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
 
-export function keyProblems({ cluster, answers }: Observed): Found[] {
-  const finding = differingKeys(answers?.views ?? [], cluster)
-  if (finding === undefined) return []
-  const { summary, fix } = finding
-  return [{ status: 'fail', part: 'speakers', code: 'memberlistKeysDiffer', summary, fix }]
+/** Different keys fail, because they never heal. The other findings may pass with a rollout. */
+export function memberProblems({ cluster, answers = NOT_QUERIED }: Observed): Found[] {
+  return checkCluster('announcement', { cluster, answers, isLive: true })
+    .filter(({ isEffect }) => !isEffect)
+    .flatMap(check => foundBy(check, 'speakers'))
+    .map(found => (found.code === 'memberlistKeysDiffer' ? { ...found, status: 'fail' } : found))
 }
 
 /** Compares by address, because Services may share one. */

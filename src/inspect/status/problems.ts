@@ -4,7 +4,7 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { counted } from '../../core/text/words.ts'
 import {
   CONFIGURATION_KINDS,
-  checkInstallation,
+  checkCluster,
   diagnoseConfig,
   diagnosePeer,
   missedNodes,
@@ -16,7 +16,7 @@ import { allLeases, areUnread, type Cluster, misplacedReasons } from '../source/
 import { isAboutAnnouncing, isControllerOnly } from './controller-only.ts'
 import { duplicateProblems } from './duplicate-peers.ts'
 import { firewallProblems } from './firewall.ts'
-import { keyProblems, ownerProblems } from './membership.ts'
+import { memberProblems, ownerProblems } from './membership.ts'
 import { missingPoolProblems } from './missing-pools.ts'
 import { ndpProblems, outdatedProblems, proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
@@ -27,6 +27,7 @@ import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
 import { distinctRouters, type RouterRow, type SessionRow } from './routers.ts'
 import { serviceProblems } from './service-problems.ts'
+import { serviceWarnings } from './service-warnings.ts'
 import type { ServiceRow } from './services.ts'
 import { notKnown } from './unread.ts'
 import { usageText } from './usage-text.ts'
@@ -38,7 +39,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
   const byRouter = groupBy(rows.sessions, ({ router }) => router)
   const found = [
     ...ofInstallation(observed, rows.services),
-    ...keyProblems(observed),
+    ...memberProblems(observed),
     ...firewallProblems(observed),
     ...proxyProblems(observed),
     ...outdatedProblems(observed),
@@ -47,6 +48,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...duplicateProblems(observed.cluster),
     ...withoutSessions(rows, observed.cluster),
     ...serviceProblems(observed, rows.services, options),
+    ...serviceWarnings(observed.cluster, rows.services),
     ...classProblems(observed, options),
     ...ownerProblems(rows.services),
     ...partlyAnnounced(observed.cluster, rows.services, options),
@@ -64,7 +66,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
 function ofInstallation({ cluster, clues, answers }: Observed, services: readonly ServiceRow[]): Found[] {
   // The permission to query speakers is optional, so their silence is no problem.
   const answered = { views: answers?.views ?? [], silent: [] }
-  const checks = checkInstallation({ cluster, clues, answers: answered, isLive: true })
+  const checks = checkCluster('installation', { cluster, clues, answers: answered, isLive: true })
   const found = checks.flatMap(check => {
     // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
     if (check.check === 'speakers')
@@ -118,17 +120,20 @@ function ofRouter(
       ({ problem }) => problem,
     ).values(),
   ].map((group): Found => ({ ...foundBy(group[0], 'bgp')[0]!, ...about, nodes: group.map(({ node }) => node!) }))
-  if (down.length === 0) return warnings
-  const {
-    problem: code = 'sessionDown',
-    fix = `metallbctl diagnose peer ${name}`,
-    node,
-  } = checks.find(({ status }) => status === 'fail') ?? {}
-  const why = down.find(session => session.node === node)?.why
-  const share = `${down.length} of ${counted(sessions.length, 'session')}`
-  const condition = `${down.length === 1 ? 'is' : 'are'} down${why ? `: ${why}` : ''}`
-  const summary = `${share} with router ${name} (${address}) ${condition}`
-  return [{ status: 'fail', ...about, code, summary, fix, nodes: down.map(({ node }) => node) }, ...warnings]
+  const failures = groupBy(
+    checks.filter(({ status }) => status === 'fail'),
+    ({ node }) => node,
+  )
+  const byReason = groupBy(down, ({ node, why }) => `${failures.get(node)?.[0].problem} ${why}`)
+  const outages = [...byReason.values()].map((group): Found => {
+    const [{ node, why }] = group
+    const { problem: code = 'sessionDown', fix = `metallbctl diagnose peer ${name}` } = failures.get(node)?.[0] ?? {}
+    const share = `${group.length} of ${counted(sessions.length, 'session')}`
+    const condition = `${group.length === 1 ? 'is' : 'are'} down${why ? `: ${why}` : ''}`
+    const summary = `${share} with BGPPeer ${name} (${address}) ${condition}`
+    return { status: 'fail', ...about, code, summary, fix, nodes: group.map(session => session.node) }
+  })
+  return [...outages, ...warnings]
 }
 
 /** A warning: the rack of a router may have no nodes yet. Services that lack a route fail by themselves. */

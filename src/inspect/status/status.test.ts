@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import { aSession } from '../../testing/inspect/maintenance.ts'
 import {
@@ -220,7 +221,28 @@ test('only the speaker whose session is down is queried for its routes, and it g
   )
   assert.deepEqual(
     problems.map(({ code, summary, nodes }) => [code, summary, nodes]),
-    [['routerNotListening', '1 of 2 sessions with router tor (192.0.2.1) is down: refused', ['n2']]],
+    [['routerNotListening', '1 of 2 sessions with BGPPeer tor (192.0.2.1) is down: refused', ['n2']]],
+  )
+})
+
+test('each node has its own reason for a session that is down, and nodes with the same one share a problem', () => {
+  const down = (node: string, cause: NeighborState['cause'], missing: string) => ({
+    node,
+    at: 0,
+    neighbors: [{ ...aSession({}), name: 'tor', state: 'active', cause, missing }],
+  })
+  const sessions = [
+    down('n1', 'connectionRefused', 'refused'),
+    down('n2', undefined, 'no route'),
+    down('n3', 'connectionRefused', 'refused'),
+  ]
+  const { problems } = status([...ROUTED, node('n3'), speakerPod('n3')], {}, { sessions })
+  assert.deepEqual(
+    problems.filter(({ part }) => part === 'bgp').map(({ code, summary, nodes }) => [code, summary, nodes]),
+    [
+      ['routerNotListening', '2 of 3 sessions with BGPPeer tor (192.0.2.1) are down: refused', ['n1', 'n3']],
+      ['sessionDown', '1 of 3 sessions with BGPPeer tor (192.0.2.1) is down: no route', ['n2']],
+    ],
   )
 })
 

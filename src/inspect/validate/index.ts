@@ -2,4 +2,4 @@ export { type CheckOptions, check, checkCluster, type PlacedProblem, requireObje
 export { configJson } from './config-json.ts'
 export { type Difference, difference } from './diff.ts'
 export { withDroppedFields } from './dropped-fields.ts'
-export { externalIPsInPools } from './services.ts'
+export { aggregateWarnings, externalIPsInPools } from './services.ts'

@@ -56,8 +56,13 @@ export function externalIPsInPools(resource: ServiceResource, config: Config): F
   return unannouncedExternalIPs(parseService(resource), address => poolOf([address], config))
 }
 
-/** Nodes may be unknown, so all advertisements of the pool count as those of one node. */
 function aggregates(service: Service, config: Config): Finding[] {
+  const path = 'spec.externalTrafficPolicy'
+  return aggregateWarnings(service, config).map(reason => ({ path, message: formatReason(reason) }))
+}
+
+/** Nodes may be unknown, so all advertisements of the pool count as those of one node. */
+export function aggregateWarnings(service: Service, config: Config): Reason[] {
   const admitted = admit(service, config)
   if (!('pool' in admitted)) return []
   const { advertisements = [], peers = [] } = config.bgp ?? {}
@@ -70,7 +75,5 @@ function aggregates(service: Service, config: Config): Finding[] {
         peers,
       })),
     )
-  return routeWarnings(admitted, routes, peers)
-    .filter(({ code }) => code === 'aggregateWithLocalPolicy')
-    .map(reason => ({ path: 'spec.externalTrafficPolicy', message: formatReason(reason) }))
+  return routeWarnings(admitted, routes, peers).filter(({ code }) => code === 'aggregateWithLocalPolicy')
 }

@@ -1,7 +1,7 @@
 /** Problems of a Service that no node announces. */
 import type { ReasonCode } from '../../../../core/reasons/reason.ts'
 import { counted, shortList } from '../../../../core/text/words.ts'
-import { whyIdle } from '../../../explain/index.ts'
+import { needsLayer2In, ONLY_ROUTED, unreachedInSubnet, whyIdle } from '../../../explain/index.ts'
 import { limitedToNodes, notInForce, whyNoInterface, whyNotSelected } from '../../causes/advertisements.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { LACKS, type Lack, lackOfEndpoints } from '../../causes/no-endpoints.ts'
@@ -16,6 +16,7 @@ import {
   refusalOf,
 } from '../../causes/refusal.ts'
 import {
+  addressesOf,
   announcersIn,
   type Decision,
   decisionsOf,
@@ -120,12 +121,10 @@ export const ANNOUNCEMENT = defineProblems([
       const { answers = [] } = subject.probes ?? {}
       if (layer2Nodes(subject).length > 0 || announcersIn(decisionsOf(subject, 'bgp')).length === 0) return undefined
       const asked = answers.flatMap(({ neighbors }) => neighbors).filter(({ onLink }) => onLink)
-      if (asked[0] === undefined || asked.some(request => request.answers.length > 0)) return undefined
+      const ip = answers.length > 0 ? asked[0]?.ip : addressesOf(subject).find(needsLayer2In(subject.cluster))
+      if (ip === undefined || asked.some(request => request.answers.length > 0)) return undefined
       const isNear = answers.some(({ reach = [] }) => reach.some(({ to, gateway }) => to === 'client' && !gateway))
-      return (isNear ? fail : warn)(`clients in the nodes' subnet do not reach ${asked[0].ip}`, {
-        cause: 'it lies in that subnet, and only BGP announces it, so nobody answers ARP or NDP',
-        fix: 'add an L2Advertisement for its pool, or use another subnet for BGP',
-      })
+      return (isNear ? fail : warn)(unreachedInSubnet(ip), ONLY_ROUTED)
     },
   },
   {

@@ -26,7 +26,7 @@ export const MEMBERSHIP = defineProblems([
     seen: 'a speaker refuses packets of others for their key, and does not see them',
     anchor: GUIDE.layer2,
     affects: ['membership'],
-    service: ({ answers, cluster }) => differingKeys(answers.views, cluster),
+    cluster: ({ answers, cluster }) => differingKeys(answers.views, cluster),
     node(subject) {
       const state = stateOf(subject)
       const unseen = state && unseenBy(state.speaker, runningOn(subject))
@@ -44,7 +44,7 @@ export const MEMBERSHIP = defineProblems([
     seen: 'speakers do not see each other, and their Pods lack a label of `--ml-labels`',
     anchor: GUIDE.layer2,
     affects: ['membership'],
-    service({ cluster, answers: { views } }) {
+    cluster({ cluster, answers: { views } }) {
       const [pod] = podsOf('speaker', cluster.pods)
       if (pod === undefined || !areSplit(views)) return undefined
       const { labels = {} } = pod.metadata
@@ -64,7 +64,7 @@ export const MEMBERSHIP = defineProblems([
     seen: 'speakers do not see each other, and differ in a setting of memberlist, or bind it to a foreign address',
     anchor: GUIDE.layer2,
     affects: ['membership'],
-    service({ cluster, answers: { views } }) {
+    cluster({ cluster, answers: { views } }) {
       if (!areSplit(views)) return undefined
       const pods = podsOf('speaker', cluster.pods)
       const cause = foreignAddress(pods) ?? differingSetting(pods) ?? otherLabel(views)
@@ -128,7 +128,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'flags',
     seen: 'speakers run with different flags that change the election',
     affects: ['membership'],
-    service: ({ answers: { views } }) =>
+    cluster: ({ answers: { views } }) =>
       (Object.keys(FLAGS) as (keyof typeof FLAGS)[]).flatMap(option => {
         const values = groupBy(views, ({ speaker }) => String(speaker.options[option] || 'not set'))
         if (values.size < 2) return []
@@ -168,7 +168,7 @@ export const MEMBERSHIP = defineProblems([
     isSymptom: true,
     stage: 'membership',
     affects: ['announcement'],
-    service({ answers: { views } }) {
+    cluster({ answers: { views } }) {
       const answering = views.map(({ node }) => node)
       const fix = openPorts(views)
       return views.flatMap(({ node, speaker }) => {
