@@ -28,7 +28,7 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'long-pause': 'served-crash',
   cut: 'served-partition',
   'cannot-send': 'served-partition',
-  'cannot-receive': 'served-partition',
+  'cannot-receive': 'served', // it takes the others for dead, and its gratuitous packets reach their clients
   'pauses-after-cut': 'served',
   'frozen-speaker': 'served-crash',
   'link-loss': 'served-crash',
