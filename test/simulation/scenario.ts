@@ -2,7 +2,6 @@
 import { FAULT_KINDS, type FaultKind, HARMLESS, SIMULATED_KINDS } from '../framework/faults/kinds.ts'
 import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
 import { nodeNames } from './network/plan.ts'
-import { cannotReceive, cannotSend } from './one-way.ts'
 import { type ServicePlan, type Setup, servicePlan } from './setup.ts'
 
 export interface Scenario {
@@ -186,10 +185,6 @@ function vary(
     const others = nodes.filter(node => !fault.on.includes(node))
     const reached = dice.pick(others)
     return [{ ...fault, towards: others.filter(node => node !== reached) }]
-  }
-  if (kind === 'one-way-loss' && dice.chance(0.5)) {
-    const loss = dice.pick([cannotSend, cannotReceive])
-    return [{ ...fault, ...loss(dice.pick(nodes), nodes) }]
   }
   if (dice.chance(0.06)) return [{ ...fault, endMs: Infinity }]
   const shortestSeconds = kind === 'node-reset' ? SHORTEST_RESET_SECONDS : 0.1

@@ -1,5 +1,6 @@
 /** What each seed stands for, and which seeds CI and a release run. */
 import { INCIDENTS, oneIncident } from './incidents.ts'
+import { withLostDirections } from './one-way.ts'
 import { withOverload } from './overload.ts'
 import { overlappingFaults, type Scenario } from './scenario.ts'
 import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from './setup.ts'
@@ -34,7 +35,7 @@ export function optionsOf(seed: number): keyof typeof OPTIONS {
 
 export function scenarioOf(seed: number): Scenario {
   const options = OPTIONS[optionsOf(seed)]
-  if (turnOf(seed).faults === 'overlapping') return withOverload(overlappingFaults(seed, options))
+  if (turnOf(seed).faults === 'overlapping') return withOverload(withLostDirections(overlappingFaults(seed, options)))
   const round = roundOf(seed)
   const isEvenPass = Math.floor(round / INCIDENTS.length) % 2 === 0
   return oneIncident(seed, INCIDENTS[round % INCIDENTS.length]!, options, isEvenPass)
