@@ -24,6 +24,7 @@ const MANY_SERVICES = [...SERVICES, ...Array.from({ length: 94 }, (_, i) => serv
 const BEGIN_MS = boundMs('served')
 /** A long fault outlasts the bound of `served`, so that its repair cannot hide a missing failover. */
 const LONG_MS = boundMs('served') + 2000
+const REUNIONS = 5
 
 interface Setting {
   readonly dice: Dice
@@ -106,12 +107,19 @@ function secondOwnerDies({ dice, setup, owner }: Setting): ReturnType<Incident> 
   ]
 }
 
-/** The switch reboots. Each speaker takes all addresses, and is short of CPU time when it must give most back. */
+/**
+ * The switch reboots. Each speaker takes all addresses, and is short of CPU time when it must give most back. Only some
+ * reunions meet a long stall, so there are several.
+ */
 function slowReunion({ dice, setup }: Setting): ReturnType<Incident> {
-  return [
-    { kind: 'speaker-slow', on: setup.nodes, beginMs: 0, endMs: 2 * LONG_MS },
-    { kind: 'link-down', on: setup.nodes, beginMs: 0, endMs: LONG_MS + dice.milliseconds(0, 2) },
-  ]
+  const roundMs = 2 * LONG_MS
+  const reboots = Array.from({ length: REUNIONS }, (_, i) => ({
+    kind: 'link-down' as const,
+    on: setup.nodes,
+    beginMs: i * roundMs,
+    endMs: i * roundMs + LONG_MS + dice.milliseconds(0, 2),
+  }))
+  return [{ kind: 'speaker-slow', on: setup.nodes, beginMs: 0, endMs: REUNIONS * roundMs }, ...reboots]
 }
 
 /** The others take the addresses of a node that cannot learn why. */

@@ -74,7 +74,7 @@ export interface Measurement extends Service {
 
 /** Healthy Pods that Kubernetes deleted, and sticky sessions, flows and affinities that went to another Pod. */
 export const LOSSES = ['sessions', 'Pods', 'UDP flows', 'affinities'] as const
-export type Loss = (typeof LOSSES)[number]
+type Loss = (typeof LOSSES)[number]
 export type Losses = Readonly<Partial<Record<Loss, number>>>
 /** Chance decides how many of these a Pod has, so only "some" and "none" are compared. */
 const RANDOM_LOSSES: readonly Loss[] = ['UDP flows', 'affinities']
