@@ -46,7 +46,8 @@ export function deadNodeRoutes({ cluster, answers }: Observed, rows: readonly Se
   )
   return Array.from(byText, ([text, group]) => {
     const names = shortList(group.map(({ name }) => name))
-    return `${group.length === 1 ? `router ${names} keeps` : `routers ${names} keep`} a dead node's routes ${text}`
+    const one = names === 'router' ? 'the router' : `router ${names}`
+    return `${group.length === 1 ? `${one} keeps` : `routers ${names} keep`} a dead node's routes ${text}`
   })
 }
 

@@ -77,3 +77,7 @@ test('routers with the same timers share a line, and long-lived graceful restart
   const peers = ['n1', 'n2'].map(rack => router(rack, 2025, { ...on(rack), enableGracefulRestart: true }, longLived))
   assert.match(statusWith(peers).summary.deadNodeRoutes.join('\n'), /^routers n1, n2 keep .* 3720 s .*$/)
 })
+
+test('a BGPPeer with the name router is not called "router router"', () => {
+  assert.match(statusWith([router('router', 2025)]).summary.deadNodeRoutes.join(), /^the router keeps /)
+})
