@@ -12,6 +12,7 @@ import { LinuxReturnPath } from '../../../src/adapters/linux/return-path/index.t
 import { bgpPeers, nodes, services } from '../../../src/api/index.ts'
 import { NodeProblems } from '../../../src/control/node-agent/index.ts'
 import { ReturnPathController } from '../../../src/control/node-agent/return-path/index.ts'
+import { Listeners } from '../../../src/core/collections/listeners.ts'
 import type { Family } from '../../../src/core/ip/index.ts'
 import { findClashes, GATEWAYS_ANNOTATION, parseReservation } from '../../../src/core/return-path/index.ts'
 import { nodeCommand, waitFor } from '../../../src/lab/index.ts'
@@ -77,6 +78,7 @@ describe('the return path on one node', {
     controller = new ReturnPathController({
       ...reporting,
       problems: new NodeProblems(reporting, 'returnPath'),
+      verdictChanges: new Listeners(),
       lbClass: '',
       dataPlane: { current: aDataPlane },
       clock,

@@ -233,7 +233,7 @@ describe("the node agent's rules for Services", {
       const addFlow = (port: number, status: string) =>
         node.sh(`conntrack -I -p udp -t 100 -s 192.0.2.99 --sport ${port} -d ${SERVICE.ipv4} --dport 80 \\
           --dst-nat ${DEAD.ipv4}:8080 ${status}`)
-      const flows = () => node.sh('conntrack -L -p udp -s 192.0.2.99').match(/(?<=sport=)400\d/g) ?? []
+      const flows = (): string[] => node.sh('conntrack -L -p udp -s 192.0.2.99').match(/(?<=sport=)400\d/g) ?? []
       proxyTo(DEAD)
       addFlow(4001, '-u SEEN_REPLY')
       addFlow(4002, '')

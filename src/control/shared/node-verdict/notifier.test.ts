@@ -14,7 +14,8 @@ import type { NodeVerdict } from './verdict.ts'
 async function start(delayMs?: string) {
   const kube = new FakeKube()
   const clock = new FakeClock()
-  const annotations = delayMs === undefined ? {} : { [ENDPOINT_REMOVAL_DELAY_ANNOTATION]: delayMs }
+  const annotations: Record<string, string> =
+    delayMs === undefined ? {} : { [ENDPOINT_REMOVAL_DELAY_ANNOTATION]: delayMs }
   kube.put(configurationStates, { metadata: { name: 'controller', namespace: 'metallb-system', annotations } })
   kube.put(nodes, { metadata: { name: 'b' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } })
   const events = new Listeners<MemberEvent>()
