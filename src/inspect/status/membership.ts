@@ -5,11 +5,14 @@ import type { Observed } from './observed.ts'
 import { type Found, foundBy } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
 
-/** Different keys fail, because they never heal. The other findings may pass with a rollout. */
+/**
+ * Different keys fail, because they never heal. The other findings may pass with a rollout. None is laid to a node,
+ * since the speaker that misses another may be the healthy one.
+ */
 export function memberProblems({ cluster, answers = NOT_QUERIED }: Observed): Found[] {
   return checkCluster('announcement', { cluster, answers, isLive: true })
     .filter(({ isEffect }) => !isEffect)
-    .flatMap(check => foundBy(check, 'speakers'))
+    .flatMap(check => foundBy({ ...check, node: undefined }, 'speakers'))
     .map(found => (found.code === 'memberlistKeysDiffer' ? { ...found, status: 'fail' } : found))
 }
 

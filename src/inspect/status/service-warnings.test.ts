@@ -93,3 +93,7 @@ for (const [what, fault] of HEALTHY)
     const problems = problemsOf(fault).filter(({ summary }) => !summary.includes('also on an interface'))
     assert.deepEqual(problems, [])
   })
+
+test('a speaker that misses another is not blamed for it', () => {
+  assert.deepEqual(problemsOf(withSecondSpeaker({ members: ['n2'] }))[0]!.nodes, [])
+})
