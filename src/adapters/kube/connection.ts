@@ -2,6 +2,7 @@
 import type { OutgoingHttpHeaders } from 'node:http'
 import type { Readable } from 'node:stream'
 import {
+  afterRunningFor,
   type CertificateRefusal,
   type Clock,
   type Counter,
@@ -115,7 +116,7 @@ export class Connection {
     const { timeoutMs = TIMEOUT_MS, signal } = request
     const aborter = requestAborter(signal)
     let late: Error | undefined
-    const timer = this.clock.after(timeoutMs, () => {
+    const timer = afterRunningFor(this.clock, timeoutMs, () => {
       late = new Error(`no answer within ${Math.round(timeoutMs)} ms`)
       aborter.abort(late)
       this.#transport.suspect()

@@ -2,13 +2,13 @@
 import { once } from 'node:events'
 import { isIP, type Socket } from 'node:net'
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
+import { afterRunningFor, type Timer } from '../../ports/index.ts'
+import { systemClock } from '../system/clock.ts'
 import { unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { hostOf, TCP_KEEPALIVE_MS } from './carrier.ts'
 import { openTunnel } from './proxy.ts'
 
-/** Silence is counted in short waits, so that a pause of this process is not taken for one of the server. */
-export const TICK_MS = 50
 /** The time limit for all attempts. */
 const CONNECT_MS = 10_000
 /** Between attempts, as in RFC 8305 section 5. TCP would repeat its SYN to the same dead server. */
@@ -23,13 +23,13 @@ export async function connectTls(access: Access, identity: Identity, signal?: Ab
   const failure = new AbortController()
   const giveUp = (message: string) => failure.abort(new Error(message))
   const unneeded = () => giveUp('the connection is no longer needed')
-  const deadline = setTimeout(giveUp, CONNECT_MS, `no connection within ${CONNECT_MS} ms`)
+  const deadline = afterRunningFor(systemClock, CONNECT_MS, () => giveUp(`no connection within ${CONNECT_MS} ms`))
   signal?.addEventListener('abort', unneeded)
   try {
     if (proxy === undefined) return await connectDirectly(access, identity, failure.signal)
     return await connectThrough(proxy, access, identity, failure.signal)
   } finally {
-    clearTimeout(deadline)
+    deadline.cancel()
     signal?.removeEventListener('abort', unneeded)
   }
 }
@@ -46,25 +46,25 @@ async function connectThrough(proxy: URL, access: Access, identity: Identity, si
 function connectDirectly(access: Access, identity: Identity, signal: AbortSignal): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const sockets: TLSSocket[] = []
-    let waitedMs = 0
+    let pause: Timer
     attempt()
-    const ticks = setInterval(() => {
-      waitedMs += TICK_MS
-      const pauseMs = sockets.every(({ connecting }) => connecting) ? CONNECT_PAUSE_MS : HANDSHAKE_PAUSE_MS
-      if (waitedMs >= pauseMs && sockets.length < MAX_ATTEMPTS) attempt()
-    }, TICK_MS)
     signal.addEventListener('abort', () => end(signal.reason))
 
     function attempt(): void {
       const socket = open(access, identity)
       sockets.push(socket)
-      waitedMs = 0
       socket.on('error', end) // later errors reach the reader, if there still is one
       socket.once('secureConnect', () => end(socket))
+      if (sockets.length < MAX_ATTEMPTS) pause = afterRunningFor(systemClock, CONNECT_PAUSE_MS, attemptUnlessAccepted)
+    }
+
+    function attemptUnlessAccepted(): void {
+      if (sockets.every(({ connecting }) => connecting)) attempt()
+      else pause = afterRunningFor(systemClock, HANDSHAKE_PAUSE_MS - CONNECT_PAUSE_MS, attempt)
     }
 
     function end(result: TLSSocket | Error): void {
-      clearInterval(ticks)
+      pause.cancel()
       for (const socket of sockets.splice(0)) if (socket !== result) socket.destroy()
       if (result instanceof Error) reject(result)
       else resolve(result)

@@ -2,6 +2,8 @@
 import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders, IncomingHttpStatusHeader } from 'node:http2'
 import type { Socket } from 'node:net'
 import { PassThrough, type Readable } from 'node:stream'
+import { afterRunningFor } from '../../ports/index.ts'
+import { backgroundClock } from '../system/clock.ts'
 import { http2 } from '../system/node-http.ts'
 import { endOnAbort, type RequestSignal } from './abort.ts'
 import { collect } from './body.ts'
@@ -113,9 +115,9 @@ export class Http2Connection implements Carrier {
   }
 
   #requirePong(): void {
-    const timer = setTimeout(() => this.abandon(), this.#pongMs).unref()
+    const timer = afterRunningFor(backgroundClock, this.#pongMs, () => this.abandon())
     this.ping(error => {
-      clearTimeout(timer)
+      timer.cancel()
       if (error === null) this.#suspected = false
     })
   }

@@ -35,6 +35,7 @@ async function start(t: TestContext, options: Parameters<typeof startApiServer>[
 class Line {
   connections = 0
   port = 0
+  isFirstSilent = false
   readonly #sockets = new Set<Socket>()
 
   static async to(t: TestContext, target: number): Promise<Line> {
@@ -67,6 +68,7 @@ class Line {
       this.#sockets.add(socket)
       socket.on('error', () => {})
     }
+    if (this.isFirstSilent && this.connections === 1) this.silence()
   }
 }
 
@@ -152,6 +154,21 @@ test('a late request ends a dead connection with its watches, long before its ow
   await assert.rejects(connection.request(LIST), { message: /the server does not answer/ })
   await watchEnds
   assert.equal((await connection.request(LIST)).status, 200)
+})
+
+test('a server that accepts the connection and hangs is left for a second attempt', async t => {
+  const { line, connection } = await openLine(t, await start(t))
+  line.isFirstSilent = true
+  assert.equal((await connection.request(LIST)).status, 200)
+})
+
+test('a stall of the client does not count against the time limit of a request', async t => {
+  const { line, connection } = await openLine(t, await start(t))
+  await connection.request(LIST)
+  const answer = connection.request({ ...LIST, timeoutMs: 1500 })
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1600) // blocks the thread
+  assert.equal((await answer).status, 200)
+  assert.equal(line.connections, 1)
 })
 
 test('a test keeps a connection that answers, and replaces a dead one', async t => {

@@ -1,10 +1,11 @@
 /** Connections to the API server: one with HTTP/2 if the server supports it, otherwise several. */
-import { setTimeout as sleep } from 'node:timers/promises'
+import { afterRunningFor, type Timer } from '../../ports/index.ts'
+import { backgroundClock, systemClock } from '../system/clock.ts'
 import { http, https } from '../system/node-http.ts'
 import { type RequestSignal, unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { type Answer, type Carrier, type Message, RefusedError, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
-import { connectTls, TICK_MS } from './dial.ts'
+import { connectTls } from './dial.ts'
 import { Http1Connections } from './http1.ts'
 import { Http2Connection } from './http2.ts'
 import { proxyAgent } from './proxy.ts'
@@ -88,8 +89,8 @@ export class Transport {
   }
 
   #testIfLate<T>(answer: Promise<T>): Promise<T> {
-    const timer = setTimeout(() => void this.test(), LATE_MS).unref()
-    return answer.finally(() => clearTimeout(timer))
+    const timer = afterRunningFor(backgroundClock, LATE_MS, () => void this.test())
+    return answer.finally(() => timer.cancel())
   }
 
   close(): void {
@@ -143,7 +144,11 @@ export class Transport {
 /** Any byte counts, because the answer to a ping may wait behind a long list. */
 async function staysSilent(connection: Http2Connection, ms: number, signal: AbortSignal): Promise<boolean> {
   const { bytesRead } = connection
-  for (let waitedMs = 0; waitedMs < ms; waitedMs += TICK_MS) await sleep(TICK_MS, undefined, { signal })
+  let timer: Timer | undefined
+  const waited = new Promise<void>(resolve => {
+    timer = afterRunningFor(systemClock, ms, resolve)
+  })
+  await unlessAborted(waited, signal).finally(() => timer?.cancel())
   return connection.bytesRead === bytesRead
 }
 

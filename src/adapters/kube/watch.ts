@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { isFields } from '../../core/collections/fields.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
-import { type Clock, KubeError, type ListOptions, type Timer } from '../../ports/index.ts'
+import { afterReading, type Clock, KubeError, type ListOptions, type Timer } from '../../ports/index.ts'
 import { parseJson } from '../system/json.ts'
 import type { Retirement } from './carrier.ts'
 import { isObject } from './client.ts'
@@ -114,7 +114,7 @@ class WatchLimits {
     this.#answer = answer
     this.#options = options
     this.#lastDataAt = clock.monotonic()
-    this.#idleTimer = clock.after(options.idleMs(), () => this.#checkIdle())
+    this.#idleTimer = afterReading(clock, options.idleMs(), () => this.#checkIdle())
   }
 
   /** Starts no timer, however much data arrives. */
@@ -136,7 +136,7 @@ class WatchLimits {
   #checkIdle(): void {
     const leftMs = this.#lastDataAt + this.#options.idleMs() - this.#clock.monotonic()
     if (leftMs <= 0) this.#close('idle')
-    else this.#idleTimer = this.#clock.after(leftMs, () => this.#checkIdle())
+    else this.#idleTimer = afterReading(this.#clock, leftMs, () => this.#checkIdle())
   }
 
   #close(why: WatchEnd): void {

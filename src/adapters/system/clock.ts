@@ -11,6 +11,9 @@ export const systemClock: Clock = {
   after: (ms, callback) => startTimer(ms, callback, 'ref'),
 }
 
+/** The same, but its timers do not keep the process alive. */
+export const backgroundClock: Clock = { ...systemClock, after: (ms, callback) => startTimer(ms, callback, 'unref') }
+
 /** Like `AbortSignal.timeout`, but for any time that a user may give. It does not keep the process alive. */
 export function timeoutSignal(ms: number): AbortSignal {
   const timeout = new AbortController()

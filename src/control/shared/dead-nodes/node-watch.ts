@@ -1,12 +1,11 @@
 /** Keeps the report of the nodes that have failed. */
-import type { FailureDetector, Logger, Members, Timer } from '../../../ports/index.ts'
+import { afterRunningFor, type FailureDetector, type Logger, type Members, type Timer } from '../../../ports/index.ts'
 import {
   MissingNodes,
   type MissingNodesOptions,
   msUntilPauseIsRuledOut,
   type NodeVerdict,
 } from '../node-verdict/index.ts'
-import { afterRunningFor } from '../running-time.ts'
 import { isDueForRenewal, type Report } from './report.ts'
 
 export interface NodeWatchOptions extends MissingNodesOptions {

@@ -1,8 +1,14 @@
 /** Tells the node agent which nodes have failed. Neither needs the API server for that. */
 import { type ConfigurationStateResource, removalDelayMsOf } from '../../../api/index.ts'
-import type { DatagramSocket, Informer, Logger, Task, Timer } from '../../../ports/index.ts'
+import {
+  afterRunningFor,
+  type DatagramSocket,
+  type Informer,
+  type Logger,
+  type Task,
+  type Timer,
+} from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
-import { afterRunningFor } from '../running-time.ts'
 import { MissingNodes, type MissingNodesOptions } from './missing-nodes.ts'
 import { encodeNotice, type Failure, NOTICE } from './notice.ts'
 import { msUntilPauseIsRuledOut, type NodeVerdict } from './verdict.ts'

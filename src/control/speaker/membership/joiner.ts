@@ -1,6 +1,5 @@
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import type { Clock, Logger, Random, Timer } from '../../../ports/index.ts'
-import { afterRunningFor } from '../../shared/running-time.ts'
+import { afterRunningFor, type Clock, type Logger, type Random, type Timer } from '../../../ports/index.ts'
 
 export interface JoinerOptions {
   readonly own: Address

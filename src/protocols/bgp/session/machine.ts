@@ -1,4 +1,12 @@
-import type { Clock, Random, Stream, StreamAdjustment, StreamEvents, Timer } from '../../../ports/index.ts'
+import {
+  afterReading,
+  type Clock,
+  type Random,
+  type Stream,
+  type StreamAdjustment,
+  type StreamEvents,
+  type Timer,
+} from '../../../ports/index.ts'
 import { DecodeError } from '../../bytes/index.ts'
 import type { Initiator } from '../collision.ts'
 import { jittered, sendHoldMs } from '../damping.ts'
@@ -277,11 +285,13 @@ export class Machine {
 
   #after(timer: TimerName | 'send hold', ms: number, run: () => void): void {
     this.#stop(timer)
-    const armed = this.#context.clock.after(ms, () => {
+    const { clock } = this.#context
+    const expire = (): void => {
       this.#timers.delete(timer)
       run()
-    })
-    this.#timers.set(timer, armed)
+    }
+    // After a stall of this process, the peer's KEEPALIVEs may wait in the socket.
+    this.#timers.set(timer, timer === 'hold' ? afterReading(clock, ms, expire) : clock.after(ms, expire))
   }
 
   #stop(timer: TimerName | 'send hold'): void {

@@ -167,6 +167,28 @@ test('a silent peer gets a NOTIFICATION after the hold time', async () => {
   setup.until(() => router.connections === 2)
 })
 
+test('a KEEPALIVE that waits in the socket when the hold time ends keeps the session', async () => {
+  const { setup, router, session, events } = await established()
+  const afterInput: (() => void)[] = []
+  Object.assign(setup.clock, { nextTurn: (callback: () => void) => afterInput.push(callback) })
+  const endTurn = () => {
+    for (const callback of afterInput.splice(0)) callback()
+  }
+  const readKeepalive = () => {
+    const before = session.status.received.keepalive
+    router.stream!.write(KEEPALIVE)
+    setup.until(() => session.status.received.keepalive > before)
+  }
+  readKeepalive()
+  setup.clock.advance(9000)
+  readKeepalive()
+  endTurn()
+  assert.deepEqual(events, ['up'])
+  setup.clock.advance(9000)
+  endTurn()
+  assert.match(events[1]!, /Hold Timer Expired/)
+})
+
 test('our KEEPALIVEs come in a third of the hold time, a quarter earlier at most', async () => {
   const { setup, router } = await established(ours)
   const before = router.heard('keepalive').length
