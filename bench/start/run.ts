@@ -8,12 +8,12 @@ import { nodes, pods } from '../../src/api/index.ts'
 import { NAMESPACE, speakerPod } from '../../src/lab/cluster/objects.ts'
 import { ROOT } from '../../src/lab/programs.ts'
 import { startProgram } from '../../tools/image/layers.ts'
+import { Cgroup } from '../cgroup.ts'
 import { Cluster, UPSTREAM } from '../churn/cluster.ts'
 import { install } from '../churn/install.ts'
 import { median } from '../churn/report.ts'
 import { memoryOf } from '../usage.ts'
 import { arpClient } from './arp-client.ts'
-import { limitCpu, removeCpuLimit } from './cpu-limit.ts'
 import { type Case, CLUSTER_OPTIONS, parseOptions, RESULTS } from './options.ts'
 
 const COLUMNS = {
@@ -72,14 +72,15 @@ function cellsOf(runs: readonly Measurement[]): string[] {
 }
 
 async function measure(name: Case, program: string, millicores: number): Promise<Measurement> {
-  const limited = limitCpu(millicores)
+  const cgroup = new Cgroup('metallb-bench-start')
+  cgroup.limit(millicores)
   try {
     if (name !== 'alone') for (const peer of peers) await cluster.startSpeaker(peer, [program])
     if (name === 'peers') for (const untilPeerReplies of untilPeersReply) await untilPeerReplies()
-    return await startAndStop([...limited, program])
+    return await startAndStop(cgroup.commandFor(program))
   } finally {
     await cluster.processes.stop(spec => cluster.speakers.includes(spec.name), 0)
-    removeCpuLimit()
+    cgroup.remove()
   }
 }
 

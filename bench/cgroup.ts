@@ -1,0 +1,54 @@
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs'
+
+const IS_V2 = existsSync('/sys/fs/cgroup/cgroup.controllers')
+const ROOT = IS_V2 ? '/sys/fs/cgroup' : '/sys/fs/cgroup/cpu'
+/** The default of Linux and of kubelet. */
+const PERIOD_US = 100_000
+
+/** Gives processes the CPU settings of a container. */
+export class Cgroup {
+  readonly #name: string
+  readonly #processFile: string
+
+  constructor(name: string) {
+    this.#name = name
+    this.#processFile = `${ROOT}/${name}/cgroup.procs`
+    mkdirSync(`${ROOT}/${name}`, { recursive: true })
+  }
+
+  child(name: string): Cgroup {
+    if (IS_V2) this.#write('cgroup.subtree_control', '+cpu')
+    return new Cgroup(`${this.#name}/${name}`)
+  }
+
+  limit(millicores: number): void {
+    this.#write(IS_V2 ? 'cpu.max' : 'cpu.cfs_quota_us', (PERIOD_US * millicores) / 1000)
+  }
+
+  /** With kubelet's formulas. */
+  request(millicores: number): void {
+    const shares = Math.max(2, Math.floor(millicores * 1.024))
+    if (IS_V2) this.#write('cpu.weight', 1 + Math.floor(((shares - 2) * 9999) / 262_142))
+    else this.#write('cpu.shares', shares)
+  }
+
+  add(pid: number): void {
+    writeFileSync(this.#processFile, String(pid))
+  }
+
+  /** The words that start a program in it. */
+  commandFor(program: string): string[] {
+    return ['sh', '-ec', `echo $$ > ${this.#processFile}; exec "$@"`, 'sh', program]
+  }
+
+  /** Its processes go on without a limit. */
+  remove(): void {
+    const pids = readFileSync(this.#processFile, 'utf8').split('\n').filter(Boolean)
+    for (const pid of pids) writeFileSync(`${ROOT}/cgroup.procs`, pid)
+    rmdirSync(`${ROOT}/${this.#name}`)
+  }
+
+  #write(file: string, value: string | number): void {
+    writeFileSync(`${ROOT}/${this.#name}/${file}`, String(value))
+  }
+}
