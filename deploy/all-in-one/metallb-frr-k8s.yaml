@@ -3136,6 +3136,15 @@ spec:
     app: metallb
     component: controller
 ---
+apiVersion: scheduling.k8s.io/v1
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -3216,6 +3225,9 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3228,6 +3240,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -3700,6 +3713,9 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3728,6 +3744,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

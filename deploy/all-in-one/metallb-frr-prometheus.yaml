@@ -2323,6 +2323,15 @@ spec:
     app: metallb
     component: speaker
 ---
+apiVersion: scheduling.k8s.io/v1
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -2403,6 +2412,9 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2415,6 +2427,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2530,6 +2543,9 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2675,6 +2691,7 @@ spec:
           name: metrics
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 5

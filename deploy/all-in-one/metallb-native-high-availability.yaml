@@ -2392,6 +2392,15 @@ spec:
     app: metallb
     component: controller
 ---
+apiVersion: scheduling.k8s.io/v1
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -2474,6 +2483,9 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2486,6 +2498,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2577,6 +2590,9 @@ spec:
             host: 127.0.0.1
             path: /readyz
             port: 17474
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2588,6 +2604,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: return-path
       terminationGracePeriodSeconds: 30
       tolerations:
@@ -2682,6 +2699,9 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2710,6 +2730,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

@@ -2282,6 +2282,15 @@ spec:
     app: metallb
     component: speaker
 ---
+apiVersion: scheduling.k8s.io/v1
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -2360,6 +2369,9 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2372,6 +2384,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2481,6 +2494,9 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2509,6 +2525,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

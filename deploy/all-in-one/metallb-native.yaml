@@ -2174,6 +2174,15 @@ spec:
     app: metallb
     component: controller
 ---
+apiVersion: scheduling.k8s.io/v1
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -2252,6 +2261,9 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2264,6 +2276,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2373,6 +2386,9 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          requests:
+            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2401,6 +2417,7 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

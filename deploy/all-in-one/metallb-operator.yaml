@@ -2338,6 +2338,10 @@ spec:
                 description: A node keeps its layer 2 addresses when an equally good
                   node returns or joins.
                 type: boolean
+              nodeAgentResources:
+                description: Requests and limits of the node agent.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
               nodeSelector:
                 additionalProperties:
                   type: string
@@ -3725,8 +3729,7 @@ subjects:
   namespace: metallb-system
 ---
 apiVersion: scheduling.k8s.io/v1
-description: The speakers of MetalLB, which bring the traffic of load balancers to
-  a node.
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
 kind: PriorityClass
 metadata:
   labels:

@@ -53,6 +53,7 @@ spec:
         fsGroup: 65534
         runAsNonRoot: true
         runAsUser: 65534
+      priorityClassName: metallb-system-speaker
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -100,6 +101,9 @@ spec:
             periodSeconds: 5
             successThreshold: 1
             timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

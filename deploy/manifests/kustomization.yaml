@@ -5,5 +5,6 @@ resources:
   - rbac.yaml
   - metallbctl-rbac.yaml
   - webhooks.yaml
+  - ../speaker-priority/class
   - controller.yaml
   - speaker.yaml

@@ -39,6 +39,7 @@ spec:
       terminationGracePeriodSeconds: 5
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       hostNetwork: true
       tolerations:
         - key: node-role.kubernetes.io/master
@@ -114,6 +115,9 @@ spec:
             periodSeconds: 10
             successThreshold: 1
             timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

@@ -6,7 +6,6 @@ resources:
   - prerequisites
   - ../fast-endpoint-removal/role
   - ../remove-backend-endpoints/role
-  - ../speaker-priority/class
   - crds
   - rbac.yaml
   - operator.yaml

@@ -24,6 +24,7 @@ spec:
     spec:
       nodeSelector:
         kubernetes.io/os: linux
+      priorityClassName: metallb-system-speaker
       hostNetwork: true
       tolerations:
         - key: node-role.kubernetes.io/master
@@ -72,6 +73,9 @@ spec:
               path: /readyz
               port: 17474
               host: 127.0.0.1
+          resources:
+            requests:
+              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

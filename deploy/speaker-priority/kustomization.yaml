@@ -1,8 +1,6 @@
 # An addition to any flavour: list it under `components` of your kustomization. See docs/reference/installation.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - class
 patches:
   - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=speaker' }
     path: speaker.yaml

@@ -7,7 +7,6 @@ metadata:
 spec:
   template:
     spec:
-      priorityClassName: metallb-system-speaker
       containers:
         - name: speaker
           resources:

@@ -39,6 +39,7 @@ export interface MetalLBSpec {
   controllerNodeSelector?: Record<string, string>
   controllerTolerations?: Toleration[]
   controllerConfig?: PodSettings
+  nodeAgentResources?: object
   frrk8sConfig?: { alwaysBlock?: string[]; namespace?: string; secretPassthrough?: boolean }
 }
 
@@ -140,6 +141,7 @@ const spec = record(
     logLevel: text('How much all components log; default info.', {
       enum: ['all', 'debug', 'info', 'warn', 'error', 'none'],
     }),
+    nodeAgentResources: open('Requests and limits of the node agent.'),
     nodeSelector: labels('Labels of the nodes that run a speaker.'),
     speakerConfig: podSettings('speaker'),
     speakerGratuitousARPInterval: text('How often gratuitous ARP and NDP are repeated, such as 30s; default never.', {

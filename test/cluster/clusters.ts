@@ -73,7 +73,12 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'] },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'] },
   { name: 'values', nodes: 1, proxy: 'nftables', scenarios: ['helm-configuration', 'install-status'] },
-  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'helm-guards', 'helm-deletions'] },
+  {
+    name: 'versions',
+    nodes: 1,
+    proxy: 'nftables',
+    scenarios: ['helm-versions', 'helm-guards', 'helm-deletions', 'full-node'],
+  },
   { name: 'upstream', nodes: 3, proxy: 'nftables', images: 'upstream', scenarios: ['upstream-programs'] },
   { name: 'access', nodes: 2, proxy: 'nftables', scenarios: ['permissions'] },
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'] },

@@ -1,4 +1,5 @@
 /** The cluster that the user confirms, and MetalLB's place in it. */
+
 import { parse } from 'yaml'
 import {
   addressPools,
@@ -11,6 +12,7 @@ import {
   type ServiceResource,
   validatingWebhookConfigurations,
 } from '../../src/api/index.ts'
+import { POD_POLICIES } from '../../src/control/operator/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/kubernetes/object.ts'
 import { formerWebhooks } from '../../src/inspect/source/index.ts'
 import type { ClusterStatus } from '../../src/inspect/status/index.ts'
@@ -117,6 +119,11 @@ export class Cluster {
 
   statusText(): Promise<string> {
     return this.metallbctl(['status'], { exitCodes: STATUS_CODES })
+  }
+
+  async hasPodPolicies(): Promise<boolean> {
+    const kinds = POD_POLICIES.map(({ plural }) => plural).join()
+    return (await this.#list(kinds, `--namespace=${this.namespace}`)).length > 0
   }
 
   /** The names of the webhook configurations that would refuse every pool beside our controller. */

@@ -47,6 +47,7 @@ export async function manifestChange(situation: Situation, running: Running): Pr
     values: await withArgs(withDetection(given, availability.detection), fit.args),
     pullSecret: options.wantsPullSecret ? PULL_SECRET : undefined,
     nodeCount: state.nodes.length,
+    hasPodPolicies: await cluster.hasPodPolicies(),
   }
   const objectsWith = (images: DeployedImages) => manifestsFor(running, { ...additions, images })
   const objects = objectsWith({ registry: options.registry ?? running.images?.registry, tag: 'TAG' })

@@ -1,4 +1,5 @@
 /** Our manifests, with the images of this run and the settings that the user has given the running workloads. */
+import { withClassAndRequest } from '../../src/control/operator/index.ts'
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { settingOf } from '../../src/inspect/source/index.ts'
 import { readAllInOne } from './all-in-one.ts'
@@ -18,6 +19,8 @@ interface Additions {
   readonly values: Values
   readonly pullSecret: string | undefined
   readonly nodeCount: number
+  /** The namespace has a ResourceQuota or a LimitRange, which could refuse our CPU requests or our PriorityClass. */
+  readonly hasPodPolicies: boolean
 }
 
 /** Applying other manifests removes this label again, and the annotation too. */
@@ -67,10 +70,12 @@ export function manifestsFor(running: Running, additions: Additions): KubeObject
   for (const ours of workloads) {
     const { name } = ours.metadata
     const live = counterpartOf(ours, running)
+    const cpu = additions.hasPodPolicies ? undefined : cpuRequestOf(ours)
     // A new agent runs where the speakers do.
     keepPlacement(ours, live ?? running.main)
     if (live) keepSettings(ours, live)
     if (!isOurProgram(name)) continue
+    ours.spec.template = withClassAndRequest(ours.spec.template, name, ownSettingsOf(live, running), cpu)
     addTo(ours, additions)
     const container = ours.spec.template.spec.containers.find(one => one.name === name)!
     container.args = withExtraFlags(container.args!, formerExtras.args[name], extras.args[name])
@@ -107,6 +112,17 @@ const containersOf = ({ containers, initContainers = [] }: PodSpec) => [...conta
 function partsOf({ spec }: Workload): string[] {
   const { containers, volumes = [] }: PodSpec = spec.template.spec
   return [...containers.map(({ name }) => `container ${name}`), ...volumes.map(({ name }) => `volume ${name}`)]
+}
+
+const resourcesOf = ({ metadata, spec }: Workload) =>
+  spec.template.spec.containers.find(({ name }) => name === metadata.name)?.resources
+
+const cpuRequestOf = (ours: Workload) => (resourcesOf(ours) as { requests?: { cpu?: string } })?.requests?.cpu
+
+/** A new agent has the class of the speakers. */
+function ownSettingsOf(live: Workload | undefined, { main }: Running) {
+  const { priorityClassName } = (live ?? main).spec.template.spec
+  return { priorityClassName, resources: live && resourcesOf(live) }
 }
 
 function keepPlacement({ spec }: Workload, { spec: live }: Workload): void {

@@ -59,7 +59,7 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'high-availability/controller.yaml': [
       addedArguments(render('controller', BACKENDS), render('controller', HIGH_AVAILABILITY)),
     ],
-    'speaker-priority/class/class.yaml': render('priority-class', PRIORITY),
+    'speaker-priority/class/class.yaml': render('priority-class'),
     'speaker-priority/speaker.yaml': patches(speaker, render('speaker', PRIORITY)),
     'networkpolicies/controller.yaml': named(policies, 'controller'),
     'networkpolicies/default-deny.yaml': named(policies, 'default-deny'),

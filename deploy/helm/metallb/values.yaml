@@ -338,8 +338,8 @@ speaker:
   securityContext: {}
   # The container's capabilities. Add SYS_NICE for a busy node, and NET_BIND_SERVICE to listen on port 179. Not in upstream's chart.
   capabilities: [NET_RAW]
-  # With true, speakers get a CPU request of 100m and a PriorityClass, unless you set your own. If empty, they get them where Helm
-  # sees no quota and no full node that would block them. Not in upstream's chart.
+  # With true, speakers get a CPU request of 100m, controllers and node agents one of 25m, and all a PriorityClass, unless you set
+  # your own. If empty, they get them unless Helm sees a quota or a full node. Not in upstream's chart.
   prioritize:
   # The container's requests and limits.
   resources: {}

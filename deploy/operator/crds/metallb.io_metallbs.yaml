@@ -178,6 +178,10 @@ spec:
                     - warn
                     - error
                     - none
+                nodeAgentResources:
+                  type: object
+                  description: Requests and limits of the node agent.
+                  x-kubernetes-preserve-unknown-fields: true
                 nodeSelector:
                   type: object
                   additionalProperties: *a1

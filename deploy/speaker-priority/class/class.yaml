@@ -5,5 +5,5 @@ metadata:
   name: metallb-system-speaker
   labels:
     app: metallb
-description: The speakers of MetalLB, which bring the traffic of load balancers to a node.
+description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
 value: 1000000000

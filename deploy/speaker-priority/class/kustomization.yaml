@@ -1,4 +1,4 @@
-# A folder of its own, because the operator is installed with the class and decides whether the speakers get it.
+# The class of speakers, controllers and node agents. Every flavour includes it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

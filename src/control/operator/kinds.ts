@@ -42,6 +42,7 @@ const INSTALLED_BEFORE: ReadonlySet<string> = new Set([
   'RoleBinding',
   'ClusterRole',
   'ClusterRoleBinding',
+  'PriorityClass',
 ])
 
 /** Undefined for what is installed with the operator. Throws for a kind that the operator does not know. */

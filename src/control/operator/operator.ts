@@ -31,7 +31,7 @@ import { desiredObjects, type Flavours, MANAGED_BY, type OperatorSettings } from
 import { downgradeOf } from './downgrade.ts'
 import { APPLIED, appliedType } from './kinds.ts'
 import { withModeChange } from './mode-change.ts'
-import { mayPrioritize, withPriority } from './priority.ts'
+import { hasNoPolicies, withPriority } from './priority.ts'
 import { problemsOf } from './problems.ts'
 import { orUndefined } from './requests.ts'
 import { FIELD_MANAGER, takeOver, takeOverFields } from './upstream.ts'
@@ -177,8 +177,9 @@ export class Operator implements Task {
     const running = await kube.list(daemonSets, { namespace: settings.namespace })
     const downgrade = spec.allowDowngrade ? undefined : await downgradeOf(kube, settings.namespace, objects, running)
     if (downgrade !== undefined) return downgrade
-    const isPrioritized = await mayPrioritize(kube, settings.namespace, running)
-    const desired = isPrioritized ? objects.map(object => withPriority(object, spec)) : objects
+    const workloads = [...running, ...(await kube.list(deployments, { namespace: settings.namespace }))]
+    const mayAdd = await hasNoPolicies(kube, settings.namespace)
+    const desired = objects.map(object => withPriority(object, spec, { running: workloads, mayAdd }))
     const applied = new Map<string, number>()
     for (const object of await takeOver(kube, settings.namespace, desired))
       applied.set(keyOf(object), await this.#applyOne(withModeChange(object, running), owners))

@@ -1,37 +1,45 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { daemonSets, type PodSettings } from '../../api/index.ts'
+import { daemonSets, deployments, type PodSettings } from '../../api/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/controller/operator-setup.ts'
 import { POD_POLICIES } from './priority.ts'
 
 const CLASS = 'metallb-system-speaker'
 const REQUEST = { requests: { cpu: '100m' } }
+const SMALL_REQUEST = { requests: { cpu: '25m' } }
 const NEITHER = [undefined, undefined]
 const metadata = { namespace, name: 'own' }
 
 function settingsOf({ kube }: OperatorSetup, name = 'speaker'): unknown[] {
-  const { spec } = kube.peek(daemonSets, { namespace, name })!.spec.template
+  const ref = { namespace, name }
+  const { spec } = (kube.peek(daemonSets, ref) ?? kube.peek(deployments, ref))!.spec.template
   return [spec.priorityClassName, spec.containers[0]!.resources]
 }
 
-test('new speakers get class and request, and keep them under a later quota', async () => {
-  const setup = await installed({ bgpBackend: 'frr-k8s' })
+test('new workloads get class and request, and keep them under a later quota', async () => {
+  const setup = await installed({ bgpBackend: 'frr-k8s', ping: true })
   setup.kube.put(POD_POLICIES[0]!, { metadata })
   await setup.lead()
   assert.deepEqual(settingsOf(setup), [CLASS, REQUEST])
+  for (const name of ['controller', 'return-path']) assert.deepEqual(settingsOf(setup, name), [CLASS, SMALL_REQUEST])
   assert.deepEqual(settingsOf(setup, 'frr-k8s-daemon'), NEITHER)
 })
 
 for (const type of POD_POLICIES)
-  test(`speakers get neither beside a ${type.kind}, nor later while they run`, async () => {
+  test(`workloads get neither beside a ${type.kind}, and without it only in an upgrade`, async () => {
     const setup = new OperatorSetup()
     setup.kube.put(type, { metadata })
     await setup.lead()
-    await setup.request({})
+    await setup.request({ ping: true })
     setup.kube.remove(type, metadata)
     await setup.lead()
-    assert.deepEqual(settingsOf(setup), NEITHER)
+    for (const name of ['speaker', 'controller', 'return-path']) assert.deepEqual(settingsOf(setup, name), NEITHER)
+    const controller = structuredClone(setup.kube.peek(deployments, { namespace, name: 'controller' })!)
+    Object.assign(controller.spec.template.spec.containers[0]!, { image: 'former' })
+    setup.kube.put(deployments, controller)
+    await setup.lead()
+    assert.deepEqual(settingsOf(setup, 'controller'), [CLASS, SMALL_REQUEST])
   })
 
 test('with the Role of 0.1.0 the operator installs speakers without them', async () => {
@@ -54,3 +62,10 @@ for (const [speakerConfig, wanted] of OWN)
   test(`${JSON.stringify(speakerConfig)} stays`, async () => {
     assert.deepEqual(settingsOf(await installed({ speakerConfig })), wanted)
   })
+
+test('controllers and node agents have their own resources', async () => {
+  const [small, large] = [{ limits: { cpu: '10m' } }, { requests: { cpu: '1' } }]
+  const setup = await installed({ ping: true, controllerConfig: { resources: small }, nodeAgentResources: large })
+  assert.deepEqual(settingsOf(setup, 'controller'), [CLASS, small])
+  assert.deepEqual(settingsOf(setup, 'return-path'), [CLASS, large])
+})

@@ -1,16 +1,16 @@
 /**
- * Speakers without a CPU request lose the processor first on a busy node, and are then taken for dead. They get the
- * settings of deploy/speaker-priority in a new installation without quotas, and keep them. An upgrade adds nothing: on
- * a full node it would evict a Pod, and the operator may not read Pods to look for room.
+ * Pods without a CPU request lose the processor first on a busy node. The manifests give them one, and a PriorityClass
+ * with which they get their place on a full node. Both are left out where the namespace could refuse such Pods.
  */
-import type { DaemonSetResource, MetalLBSpec } from '../../api/index.ts'
+import type { DaemonSetResource, DeploymentResource, MetalLBSpec, PodSettings, PodTemplate } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
-import { withSettings } from './pods.ts'
 import { ifPermitted } from './requests.ts'
 
-const SPEAKER_PRIORITY = { className: 'metallb-system-speaker', cpu: '100m' } as const
+const CLASS = 'metallb-system-speaker'
+/** By the name of the workload, as with deploy/speaker-priority. */
+const CPU_REQUESTS: Readonly<Record<string, string>> = { speaker: '100m', controller: '25m', 'return-path': '25m' }
 
 /** Their objects can make the API server refuse a Pod for its class or its request. */
 export const POD_POLICIES: readonly ResourceType[] = [
@@ -18,32 +18,57 @@ export const POD_POLICIES: readonly ResourceType[] = [
   { group: '', version: 'v1', kind: 'LimitRange', plural: 'limitranges', namespaced: true },
 ]
 
+type Workload = DaemonSetResource | DeploymentResource
+type OwnSettings = Pick<PodSettings, 'priorityClassName' | 'resources'>
+
 interface Resources {
   readonly requests?: { readonly cpu?: unknown }
   readonly limits?: { readonly cpu?: unknown }
 }
 
-const isSpeaker = ({ kind, metadata }: KubeObject): boolean => kind === 'DaemonSet' && metadata.name === 'speaker'
-
 /** The class is installed together with the permission to list the policies. */
-export async function mayPrioritize(
-  kube: KubeApi,
-  namespace: string,
-  running: readonly DaemonSetResource[],
-): Promise<boolean> {
-  const speaker = running.find(isSpeaker)
-  if (speaker !== undefined) return speaker.spec.template.spec.priorityClassName === SPEAKER_PRIORITY.className
+export async function hasNoPolicies(kube: KubeApi, namespace: string): Promise<boolean> {
   const lists = await Promise.all(POD_POLICIES.map(type => ifPermitted(kube.list(type, { namespace }))))
   return lists.every(policies => policies?.length === 0)
 }
 
-/** Only the DaemonSet of the speakers changes. The user's own class, CPU request and CPU limit stay. */
-export function withPriority(object: KubeObject, { speakerConfig = {} }: MetalLBSpec): KubeObject {
-  if (!isSpeaker(object) || speakerConfig.priorityClassName) return object
-  const own: Resources = speakerConfig.resources ?? {}
-  const hasCpu = (own.requests?.cpu ?? own.limits?.cpu) !== undefined
-  const resources = hasCpu ? own : { ...own, requests: { ...own.requests, cpu: SPEAKER_PRIORITY.cpu } }
-  return withPods(object, pod =>
-    withSettings(pod, 'speaker', { priorityClassName: SPEAKER_PRIORITY.className, resources }),
-  )
+/**
+ * A running workload keeps class and request, because a later quota may demand them. Otherwise it gets them only with a
+ * new image, so that the removal of a quota restarts no Pods.
+ */
+export function withPriority(
+  object: KubeObject,
+  spec: MetalLBSpec,
+  { running, mayAdd }: { readonly running: readonly Workload[]; readonly mayAdd: boolean },
+): KubeObject {
+  const { name } = object.metadata
+  const cpu = CPU_REQUESTS[name]
+  if (cpu === undefined) return object
+  const live = running.find(({ metadata }) => metadata.name === name)?.spec.template
+  return withPods(object, pod => {
+    const hasNewImage = live === undefined || mainOf(live, name)?.image !== mainOf(pod, name)?.image
+    const isPrioritized = live?.spec.priorityClassName === CLASS || (mayAdd && hasNewImage)
+    return withClassAndRequest(pod, name, ownSettingsOf(name, spec), isPrioritized ? cpu : undefined)
+  })
+}
+
+/**
+ * Sets the user's own class and resources, and adds our class and this request where they leave room. Without `cpu` it
+ * adds neither. A Pod of another class gets no request, with which it could stay Pending.
+ */
+export function withClassAndRequest(pod: PodTemplate, main: string, own: OwnSettings, cpu?: string): PodTemplate {
+  const priorityClassName = own.priorityClassName || (cpu && CLASS)
+  const { requests, limits }: Resources = own.resources ?? {}
+  const addsRequest = cpu !== undefined && priorityClassName === CLASS && (requests?.cpu ?? limits?.cpu) === undefined
+  const resources = addsRequest ? { ...own.resources, requests: { ...requests, cpu } } : own.resources
+  const containers = pod.spec.containers.map(one => (one.name === main ? { ...one, resources } : one))
+  return { ...pod, spec: { ...pod.spec, priorityClassName, containers } }
+}
+
+const mainOf = ({ spec }: PodTemplate, name: string) => spec.containers.find(container => container.name === name)
+
+function ownSettingsOf(workload: string, spec: MetalLBSpec): OwnSettings {
+  if (workload === 'controller') return spec.controllerConfig ?? {}
+  if (workload === 'speaker') return spec.speakerConfig ?? {}
+  return { priorityClassName: spec.speakerConfig?.priorityClassName, resources: spec.nodeAgentResources }
 }

@@ -47,11 +47,13 @@ const FRR_K8S = workload('DaemonSet', named('frr-k8s-daemon', 'frr-k8s'), {
   ],
 })
 
+const AGENT = { name: 'return-path', image: 'metallb-ts/speaker:1' }
+
 export const FLAVOURS: Flavours = {
   native: flavour('native'),
   frr: flavour('frr'),
   'frr-k8s': [...flavour('frr-k8s'), FRR_K8S],
-  'return-path': [],
+  'return-path': [workload('DaemonSet', named('return-path'), { containers: [AGENT] })],
 }
 
 type Stored = KubeObject & { spec?: object; status?: object; metadata: { managedFields?: { manager: string }[] } }

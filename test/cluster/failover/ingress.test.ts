@@ -13,13 +13,12 @@ import {
   emptyCluster,
   kubectl,
   metallbctl,
-  NAMESPACE,
   owner,
   rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
-import { applyComponent, requestCpuIn } from '../../framework/kubernetes/installation.ts'
+import { applyComponent } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
 import { GATEWAY_API_CRDS, needsGatewayApi } from '../../framework/upstream-files.ts'
@@ -83,8 +82,7 @@ describe('behind Traefik', needsGatewayApi(), () => {
         applicationYaml('wiki') +
         applicationYaml('exempt', { isExempt: true }),
     )
-    await requestCpuIn(NAMESPACE)
-    await applyComponent('high-availability')
+    await applyComponent('high-availability', 'speaker-priority')
     // The controller runs already, and has to notice these CRDs.
     await kubectl('apply', '--server-side', '-f', GATEWAY_API_CRDS)
     await kubectl('wait', '--for=condition=Established', 'crds', '--all')

@@ -1,7 +1,7 @@
 /** What the chart decides by looking at the cluster: whether it would downgrade, and the priority of speakers. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { daemonSets } from '../../../src/api/index.ts'
+import { daemonSets, deployments } from '../../../src/api/index.ts'
 import { run } from '../../../src/lab/index.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { apply, kube, kubectl, metallbctl, NAMESPACE as namespace } from '../../framework/kubernetes/cluster.ts'
@@ -71,6 +71,11 @@ describe('the priority of speakers', () => {
     return code === 0 ? [spec.priorityClassName, spec.containers[0]!.resources] : stderr
   }
 
+  async function controllerResources(): Promise<unknown> {
+    const { spec } = await kube.get(deployments, { namespace, name: 'metallb-controller' })
+    return spec.template.spec.containers[0]!.resources
+  }
+
   async function addQuota(spec: object): Promise<void> {
     await apply(manifest('ResourceQuota', spec))
     await kubectl('wait', '--for=jsonpath={.status.used}', 'resourcequota/own')
@@ -92,6 +97,7 @@ describe('the priority of speakers', () => {
     const matchExpressions = [{ scopeName: 'PriorityClass', operator: 'Exists' }]
     await addQuota({ hard: { pods: '0' }, scopeSelector: { matchExpressions } })
     assert.match(await upgrade(), /no CPU request, because the namespace has a ResourceQuota/)
+    assert.deepEqual(await controllerResources(), {})
     assert.deepEqual(await speaker(), [undefined, {}])
     await upgrade('speaker.prioritize=true')
     assert.match(String(await speaker()), /exceeded quota/)
@@ -101,6 +107,7 @@ describe('the priority of speakers', () => {
     await apply(manifest('LimitRange', { limits: [{ type: 'Container', default: { cpu: '50m' } }] }))
     await upgrade()
     assert.deepEqual(await speaker(), [CLASS, {}])
+    assert.deepEqual(await controllerResources(), {})
     await upgrade('speaker.prioritize=true')
     assert.match(String(await speaker()), /less than or equal to cpu limit/)
   })
@@ -125,7 +132,9 @@ describe('the priority of speakers', () => {
   test("the user's own settings stay, from values or from kubectl", async () => {
     await upgrade('speaker.resources.limits.memory=1Gi')
     assert.deepEqual(await speaker(), [CLASS, { ...REQUEST, limits: { memory: '1Gi' } }])
-    await upgrade('speaker.resources.limits.cpu=50m')
+    assert.deepEqual(await controllerResources(), { requests: { cpu: '25m' } })
+    await upgrade('speaker.resources.limits.cpu=50m', 'controller.resources.limits.cpu=10m')
+    assert.deepEqual(await controllerResources(), { limits: { cpu: '10m' } })
     assert.deepEqual(await speaker(), [CLASS, { limits: { cpu: '50m' } }])
     await upgrade('speaker.priorityClassName=system-node-critical')
     assert.deepEqual(await speaker(), ['system-node-critical', {}])

@@ -17,6 +17,7 @@ const ADDITIONS = {
   values: {},
   pullSecret: 'login',
   nodeCount: 3,
+  hasPodPolicies: false,
 }
 
 function upstream(...file: Parameters<typeof readUpstream>): Running {
@@ -77,6 +78,27 @@ describe("upstream's installations", needsUpstream(), () => {
     const running = upstream('metallb-native.yaml')
     running.main.spec.template.spec.containers.push({ name: 'proxy', image: 'proxy' })
     assert.equal(obstacleIn(running), 'DaemonSet speaker has the container proxy')
+  })
+
+  test('Pods get a CPU request and our class, unless they have CPU settings or the namespace could refuse them', () => {
+    const running = upstream('metallb-native.yaml')
+    const limited = { limits: { cpu: '10m' } }
+    Object.assign(running.main.spec.template.spec.containers[0]!, { resources: limited })
+    const settingsWith = (hasPodPolicies: boolean) =>
+      manifestsFor(running, { ...ADDITIONS, values: { highAvailability: true }, hasPodPolicies })
+        .filter(isWorkload)
+        .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
+    const [className, request] = ['metallb-system-speaker', { requests: { cpu: '25m' } }]
+    assert.deepEqual(settingsWith(false), [
+      [className, request],
+      [className, limited],
+      [className, request],
+    ])
+    assert.deepEqual(settingsWith(true), [
+      [undefined, undefined],
+      [undefined, limited],
+      [undefined, undefined],
+    ])
   })
 
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {

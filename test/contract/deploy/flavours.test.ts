@@ -9,14 +9,14 @@ import { whyNoKustomize } from '../../framework/skip.ts'
 
 const skip = whyNoKustomize()
 const flavours = new Map<string, Manifest[]>()
-/** These only patch the node agent. Without it they must fail. */
-const AGENT_FEATURES = ['deploy/avoid-dead-nodes', 'deploy/ping']
+/** These only patch the node agent or the speaker. Alone they give no objects. */
+const PATCHES = ['deploy/avoid-dead-nodes', 'deploy/ping', 'deploy/speaker-priority']
 
 before(async () => {
   if (skip) return
   for (const folder of globSync('deploy/**/kustomization.yaml').map(dirname)) {
     const { stdout, stderr } = await run(['kubectl', 'kustomize', folder])
-    assert.equal(stdout === '', AGENT_FEATURES.includes(folder), `${folder}: ${stderr}`)
+    assert.equal(stdout === '', PATCHES.includes(folder), `${folder}: ${stderr}`)
     flavours.set(folder, parseManifests(stdout))
   }
 })

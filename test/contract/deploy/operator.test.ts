@@ -68,11 +68,13 @@ const withLabels = (object: KubeObject) => ({
   metadata: { ...object.metadata, labels: object.metadata.labels ?? {} },
 })
 
-test('new speakers get the settings of deploy/speaker-priority, whose class the operator brings', () => {
+test('new workloads get the class and the requests of the manifests with deploy/speaker-priority', () => {
   const patch = parse(readFileSync('deploy/speaker-priority/speaker.yaml', 'utf8'))
-  const speaker = desired({}).find(object => nameOf(object) === 'DaemonSet speaker')!
-  assert.partialDeepStrictEqual(withPriority(speaker, {}), patch)
-  assert.ok(manifest('operator').map(nameOf).includes(`PriorityClass ${patch.spec.template.spec.priorityClassName}`))
+  for (const object of desired({ ping: true }))
+    assert.partialDeepStrictEqual(
+      withPriority(object, {}, { running: [], mayAdd: true }),
+      nameOf(object) === 'DaemonSet speaker' ? patch : object,
+    )
 })
 
 for (const [component, before, field] of [

@@ -64,7 +64,8 @@ test('`kubectl apply -k deploy` applies every manifest', () => {
   assert.deepEqual(listed('native'), ['../crds', '../manifests'])
   for (const folder of ['crds', 'manifests']) {
     const present = globSync('*.yaml', { cwd: `deploy/${folder}`, exclude: ['kustomization.yaml'] })
-    assert.deepEqual(listed(folder)?.sort(), present.sort())
+    const files = listed(folder)?.filter(entry => entry.endsWith('.yaml'))
+    assert.deepEqual(files?.sort(), present.sort())
   }
 })
 

@@ -62,8 +62,8 @@ export async function applyComponent(...names: string[]): Promise<void> {
 }
 
 /**
- * Gives the namespace's future Pods the CPU request that Helm gives speakers. Without one, they stall for seconds while
- * applications with requests use up the machine.
+ * Gives the namespace's future Pods a CPU request if they have none, as upstream's. Without one, they stall for seconds
+ * while applications with requests use up the machine.
  */
 export async function requestCpuIn(namespace: string): Promise<void> {
   await apply(`

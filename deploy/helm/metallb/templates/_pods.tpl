@@ -112,6 +112,11 @@ readinessProbe:
 {{- end }}
 {{- end }}
 
+{{/* Takes the root. */}}
+{{- define "metallb.hasNodeAgent" -}}
+{{- if or .Values.returnPath.enabled (include "metallb.protection" (list $ "keepConnections.enabled")) (include "metallb.protection" (list $ "avoidDeadNodes.enabled")) (.Values.ping).enabled }}true{{ end }}
+{{- end }}
+
 {{/* The return path runs wherever a speaker does. Takes .Values.speaker. */}}
 {{- define "metallb.speaker.placement" -}}
 hostNetwork: true

@@ -1,76 +1,137 @@
 {{/*
-Speakers without a CPU request lose the processor first on a busy node, and are then taken for dead. They get a request and a
-PriorityClass where the cluster shows that their Pods will still be admitted, and will evict nothing.
+Pods without a CPU request lose the processor first on a busy node: speakers are taken for dead, and liveness probes fail. So
+speakers, controllers and node agents get a request, and with it a PriorityClass, so that none stays Pending on a full node.
+Where Helm sees the cluster, it adds only what will still be admitted, and will evict nothing.
 */}}
 
-{{- define "metallb.priority.millicores" }}100{{ end }}
+{{/* In millicores. It is also the speaker's request if nobody has looked for room, as in the manifests. */}}
+{{- define "metallb.priority.smallRequest" }}25{{ end }}
+
+{{- define "metallb.priority.className" -}}
+{{ .Release.Namespace }}-{{ include "metallb.component.fullname" (list . "speaker") }}
+{{- end }}
 
 {{/*
-The decision, as JSON: `class` and `cpu` if the chart adds them, and the `obstacle` to the request. The first call stores it in
-the values, so that the notes tell of the same decision, and Pods are listed once.
+The decision, as JSON. For each component: `class` and `cpu` if the chart adds them, and the `obstacle` to the request. The first
+call stores it in the values, so that the notes tell of the same decision.
 */}}
 {{- define "metallb.priority" -}}
 {{- if not (hasKey .Values "_priority") }}
-{{- $_ := set .Values "_priority" (include "metallb.priority.decide" .) }}
+{{- $decision := dict }}
+{{- $room := dict }}
+{{- range include "metallb.priority.workloads" . | fromYamlArray }}
+{{- $_ := set $decision .component (include "metallb.priority.decide" (list $ . $room) | fromJson) }}
+{{- end }}
+{{- $_ := set .Values "_priority" (toJson $decision) }}
 {{- end }}
 {{- .Values._priority }}
 {{- end }}
 
+{{/* (list . "speaker"). The line of its Pod spec. */}}
+{{- define "metallb.priority.class" -}}
+{{- with dig (last .) "class" "" (include "metallb.priority" (first .) | fromJson) -}}
+priorityClassName: {{ . }}
+{{- end }}
+{{- end }}
+
+{{/* (list . "speaker" $ownResources). Those of its container, as JSON. */}}
+{{- define "metallb.priority.resources" -}}
+{{- $resources := deepCopy (last . | default dict) }}
+{{- with dig (index . 1) "cpu" "" (include "metallb.priority" (first .) | fromJson) }}
+{{- $resources = merge $resources (dict "requests" (dict "cpu" .)) }}
+{{- end }}
+{{- toJson $resources }}
+{{- end }}
+
+{{/* In the order in which they get the room of a node. */}}
+{{- define "metallb.priority.workloads" -}}
+{{- $small := include "metallb.priority.smallRequest" . }}
+{{- if .Values.speaker.enabled }}
+- component: speaker
+  kind: DaemonSet
+  millicores: 100
+  podsOnNode: 1
+  own: {{ pick .Values.speaker "priorityClassName" "resources" | toJson }}
+{{- end }}
+{{- if include "metallb.hasNodeAgent" . }}
+- component: return-path
+  kind: DaemonSet
+  millicores: {{ $small }}
+  podsOnNode: 1
+  own: {{ dict "priorityClassName" .Values.speaker.priorityClassName "resources" .Values.returnPath.resources | toJson }}
+{{- end }}
+{{- if .Values.controller.enabled }}
+- component: controller
+  kind: Deployment
+  millicores: {{ $small }}
+  podsOnNode: 2
+  own: {{ pick .Values.controller "priorityClassName" "resources" | toJson }}
+{{- end }}
+{{- end }}
+
+{{/* (list . $workload $room) */}}
 {{- define "metallb.priority.decide" -}}
-{{- $speaker := .Values.speaker }}
-{{- $name := include "metallb.component.fullname" (list . "speaker") }}
+{{- $root := first . }}
+{{- $workload := index . 1 }}
+{{- $smallRequest := print (include "metallb.priority.smallRequest" .) "m" }}
 {{- $added := dict }}
-{{- if not $speaker.priorityClassName }}
-{{- $_ := set $added "class" (print .Release.Namespace "-" $name) }}
+{{- if not $workload.own.priorityClassName }}
+{{- $_ := set $added "class" (include "metallb.priority.className" $root) }}
 {{- end }}
-{{- if not (contains `"cpu"` (toJson $speaker.resources)) }}
-{{- $_ := set $added "cpu" (print (include "metallb.priority.millicores" .) "m") }}
+{{- if not (contains `"cpu"` (toJson $workload.own.resources)) }}
+{{- $_ := set $added "cpu" (print $workload.millicores "m") }}
 {{- end }}
-{{- if kindIs "bool" $speaker.prioritize }}
-{{- $added = ternary $added dict $speaker.prioritize }}
+{{- if kindIs "bool" $root.Values.speaker.prioritize }}
+{{- $added = ternary $added dict $root.Values.speaker.prioritize }}
 {{- else }}
-{{- /* What the running speakers have got stays: a quota that was added since may demand it. */}}
-{{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" "DaemonSet" .Release.Namespace $name) }}
+{{- /* What the running Pods have got stays: a quota that was added since may demand it. */}}
+{{- $name := include "metallb.component.fullname" (list $root $workload.component) }}
+{{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" $workload.kind $root.Release.Namespace $name) }}
 {{- $resources := dig "resources" dict ($pod.containers | default (list dict) | first) }}
+{{- $request := dig "requests" "cpu" "" $resources }}
 {{- $hasClass := and $added.class (eq $added.class (get $pod "priorityClassName")) }}
-{{- $hasRequest := eq (get $added "cpu") (dig "requests" "cpu" "" $resources) }}
 {{- $obstacle := "" }}
 {{- if not $hasClass }}
-{{- $obstacle = include "metallb.priority.classObstacle" (list . $pod) }}
+{{- $obstacle = include "metallb.priority.classObstacle" (list $root $workload.own $pod) }}
 {{- if $obstacle }}{{ $_ := unset $added "class" }}{{ end }}
 {{- end }}
-{{- if and $added.cpu (not $hasRequest) }}
-{{- with or $obstacle (include "metallb.priority.requestObstacle" (list . $resources)) }}
+{{- if $added.cpu }}
+{{- if has $request (list $added.cpu $smallRequest) }}
+{{- $_ := set $added "cpu" $request }}
+{{- else if not (or $obstacle (lookup "v1" "Namespace" "" "kube-system")) }}
+{{- /* Helm cannot see the cluster, as in `helm template`. */}}
+{{- $_ := set $added "cpu" $smallRequest }}
+{{- else }}
+{{- with or $obstacle (include "metallb.priority.requestObstacle" (append . $resources)) }}
 {{- $added = set (omit $added "cpu") "obstacle" . }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- toJson $added }}
 {{- end }}
 
-{{/* (list . $runningPodSpec). Only with our class is a speaker with a request sure to get its place on a node that has filled up. */}}
+{{/* (list . $own $runningPodSpec). Only with our class is a Pod with a request sure to get its place on a node that has filled up. */}}
 {{- define "metallb.priority.classObstacle" -}}
 {{- $root := first . }}
-{{- if or $root.Values.speaker.priorityClassName (last .).priorityClassName -}}
+{{- if or (index . 1).priorityClassName (last .).priorityClassName -}}
 they have another priority class
 {{- else if not $root.Values.rbac.create -}}
 Helm may lack the permission to look at the cluster (rbac.create is false)
-{{- else if not (lookup "v1" "Namespace" "" "kube-system") -}}
-Helm cannot see the cluster
 {{- else -}}
 {{ include "metallb.priority.policy" (list $root "ResourceQuota") }}
 {{- end }}
 {{- end }}
 
-{{/* (list . $runningResources) */}}
+{{/* (list . $workload $room $runningResources) */}}
 {{- define "metallb.priority.requestObstacle" -}}
 {{- if contains `"cpu"` (toJson (last .)) -}}
-the running DaemonSet has CPU settings of its own
+the running {{ (index . 1).kind }} has CPU settings of its own
 {{- else -}}
 {{ or
   (include "metallb.priority.policy" (list (first .) "ResourceQuota"))
   (include "metallb.priority.policy" (list (first .) "LimitRange"))
-  (include "metallb.priority.fullNode" .) }}
+  (include "metallb.priority.takeRoom" (slice . 1 3)) }}
 {{- end }}
 {{- end }}
 
@@ -79,12 +140,28 @@ the running DaemonSet has CPU settings of its own
 {{ if (lookup "v1" (last .) (first .).Release.Namespace "").items }}the namespace has a {{ last . }}{{ end }}
 {{- end }}
 
-{{/* The sum of all requests of a Pod is never less than what the scheduler counts. Helm holds all Pods in memory for it. */}}
-{{- define "metallb.priority.fullNode" -}}
-{{- $nodes := (lookup "v1" "Node" "" "").items | default list }}
-{{- if gt (len $nodes) 50 -}}
+{{/* (list $workload $room). Returns the obstacle, if there is one. The workloads share $room, so that Pods are listed once. */}}
+{{- define "metallb.priority.takeRoom" -}}
+{{- $room := last . }}
+{{- if not $room }}{{ $_ := merge $room (include "metallb.priority.room" . | fromJson) }}{{ end }}
+{{- $needed := mul (first .).millicores (first .).podsOnNode }}
+{{- if $room.isUnknown -}}
 the cluster is too large to check its nodes for room
+{{- else if and $room.node (lt (int64 $room.millicores) $needed) -}}
+node {{ $room.node }} has no room for it
 {{- else }}
+{{- $_ := set $room "millicores" (sub $room.millicores $needed) }}
+{{- end }}
+{{- end }}
+
+{{/*
+The fullest `node` and its free `millicores`, as JSON. The sum of all requests of a Pod is never less than what the scheduler
+counts. Helm holds all Pods in memory for it.
+*/}}
+{{- define "metallb.priority.room" -}}
+{{- $nodes := (lookup "v1" "Node" "" "").items | default list }}
+{{- $room := dict "isUnknown" (gt (len $nodes) 50) }}
+{{- if not $room.isUnknown }}
 {{- $used := dict }}
 {{- range $pod := (lookup "v1" "Pod" "" "").items }}
 {{- if and .spec.nodeName (not (has .status.phase (list "Succeeded" "Failed"))) }}
@@ -95,13 +172,14 @@ the cluster is too large to check its nodes for room
 {{- $_ := set $used .spec.nodeName $sum }}
 {{- end }}
 {{- end }}
-{{- $full := list }}
 {{- range $nodes }}
 {{- $free := sub (include "metallb.millicores" (dig "status" "allocatable" "cpu" "0" .)) (get $used .metadata.name) }}
-{{- if lt $free (include "metallb.priority.millicores" . | int64) }}{{ $full = append $full .metadata.name }}{{ end }}
+{{- if or (not $room.node) (lt $free $room.millicores) }}
+{{- $_ := set (set $room "node" .metadata.name) "millicores" $free }}
 {{- end }}
-{{- with $full }}node {{ first . }} has no room for it{{ end }}
 {{- end }}
+{{- end }}
+{{- toJson $room }}
 {{- end }}
 
 {{/* Of a quantity as the API server writes it: 2, or 1500m. */}}

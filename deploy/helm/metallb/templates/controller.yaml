@@ -37,6 +37,7 @@ spec:
     metadata: {{- include "metallb.pod.metadata" $me | trim | nindent 6 }}
     spec:
       {{- include "metallb.pod.spec" $me | nindent 6 }}
+      {{- include "metallb.priority.class" $me | nindent 6 }}
       {{- with .tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -86,7 +87,7 @@ spec:
             - { name: webhook-server, containerPort: 9443 }
             {{- end }}
           {{- include "metallb.probes" $me | trim | nindent 10 }}
-          resources: {{ toJson .resources }}
+          resources: {{ include "metallb.priority.resources" (append $me .resources) }}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }

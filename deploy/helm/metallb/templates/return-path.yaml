@@ -1,4 +1,4 @@
-{{- if or .Values.returnPath.enabled (include "metallb.protection" (list $ "keepConnections.enabled")) (include "metallb.protection" (list $ "avoidDeadNodes.enabled")) (.Values.ping).enabled }}
+{{- if include "metallb.hasNodeAgent" . }}
 {{- $me := list . "return-path" }}
 {{- $name := include "metallb.component.fullname" $me }}
 {{- $labels := include "metallb.component.labels" $me }}
@@ -23,6 +23,7 @@ spec:
     spec:
       {{- $pod := include "metallb.pod.spec" (list $ "speaker") | fromYaml }}
       {{- toYaml (omit $pod "serviceAccountName" "terminationGracePeriodSeconds") | nindent 6 }}
+      {{- include "metallb.priority.class" $me | nindent 6 }}
       {{- include "metallb.speaker.placement" $speaker | nindent 6 }}
       serviceAccountName: {{ $name }}
       terminationGracePeriodSeconds: 30
@@ -64,7 +65,7 @@ spec:
             failureThreshold: 2
           readinessProbe:
             httpGet: { path: /readyz, port: {{ .probePort }}, host: 127.0.0.1 }
-          resources: {{ toJson .resources }}
+          resources: {{ include "metallb.priority.resources" (append $me .resources) }}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL], add: [NET_ADMIN] }

@@ -4,11 +4,6 @@
 {{- if and .Values.speaker.nodeSelector (not $memberlist.enabled) }}
 {{- fail "nodeSelector must be empty when memberlist is disabled" }}
 {{- end }}
-{{- $priority := include "metallb.priority" . | fromJson }}
-{{- $resources := deepCopy (.Values.speaker.resources | default dict) }}
-{{- with $priority.cpu }}
-{{- $resources = merge $resources (dict "requests" (dict "cpu" .)) }}
-{{- end }}
 {{- with .Values.speaker }}
 apiVersion: apps/v1
 kind: DaemonSet
@@ -31,9 +26,7 @@ spec:
     metadata: {{- include "metallb.pod.metadata" $me | trim | nindent 6 }}
     spec:
       {{- include "metallb.pod.spec" $me | nindent 6 }}
-      {{- with $priority.class }}
-      priorityClassName: {{ . }}
-      {{- end }}
+      {{- include "metallb.priority.class" $me | nindent 6 }}
       {{- include "metallb.speaker.placement" . | nindent 6 }}
       {{- if .frr.enabled }}
       {{- include "metallb.frr.pod" $ | nindent 6 }}
@@ -101,7 +94,7 @@ spec:
             {{- end }}
             {{- end }}
           {{- include "metallb.probes" $me | trim | nindent 10 }}
-          resources: {{ toJson $resources }}
+          resources: {{ include "metallb.priority.resources" (append $me .resources) }}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL], add: {{ .capabilities | default (list "NET_RAW") | toJson }} }
