@@ -37,8 +37,8 @@ export class Cgroup {
   }
 
   /** The words that start a program in it. */
-  commandFor(program: string): string[] {
-    return ['sh', '-ec', `echo $$ > ${this.#processFile}; exec "$@"`, 'sh', program]
+  commandFor(...command: readonly string[]): string[] {
+    return ['sh', '-ec', `echo $$ > ${this.#processFile}; exec "$@"`, 'sh', ...command]
   }
 
   /** Its processes go on without a limit. */

@@ -1,9 +1,11 @@
 // Writes the bundles to dist/. With --if-stale only where a source is newer than they are.
+import { execFileSync } from 'node:child_process'
 import { chmod, rename, rm, writeFile } from 'node:fs/promises'
 import { type BuildOptions, build } from 'esbuild'
 import { pageOptions } from '../src/apps/console/page-files.ts'
 import { isFresh } from '../src/lab/index.ts'
 import { BUNDLES, bundleOptions, singleFileOptions } from './bundle/bundles.ts'
+import { compileArguments, loadThroughCaches } from './bundle/code-caches.ts'
 import { licensesOf, packagesOf } from './bundle/licenses.ts'
 
 if (process.argv.includes('--if-stale') && isFresh('dist/daemons/metallb.js')) process.exit()
@@ -18,6 +20,8 @@ const bundles: BuildOptions[] = [
 ]
 const built = await Promise.all(bundles.map(options => build({ ...options, metafile: true })))
 await writeFile(`${next}/daemons/package.json`, '{ "type": "commonjs" }\n')
+loadThroughCaches(`${next}/daemons`)
+execFileSync(process.execPath, compileArguments(`${next}/daemons`))
 await chmod(single, 0o755)
 const metafiles = built.map(({ metafile }) => metafile!)
 await writeFile(`${next}/LICENSES.txt`, licensesOf(metafiles))

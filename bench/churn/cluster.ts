@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeClient } from '../../src/adapters/kube/index.ts'
-import { KNOWN_NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
+import { START_FLAGS } from '../../src/adapters/system/node-flags.ts'
 import { nodes, serviceBGPStatuses, serviceL2Statuses } from '../../src/api/index.ts'
 import type { ResourceType } from '../../src/core/kubernetes/object.ts'
 import { CONTROLLER_POD, NAMESPACE, SPEAKER_LABELS, speakerObject, speakerPod } from '../../src/lab/cluster/objects.ts'
@@ -138,7 +138,7 @@ export class Cluster {
 
   #command(daemon: string, name: string, furtherNodeFlags = ''): string[] {
     if (this.implementation === 'upstream') return [join(UPSTREAM, daemon)]
-    const node = [process.execPath, ...KNOWN_NODE_FLAGS, ...furtherNodeFlags.split(' ').filter(Boolean)]
+    const node = [process.execPath, ...START_FLAGS, ...furtherNodeFlags.split(' ').filter(Boolean)]
     if (this.profiled.includes(name)) node.push('--cpu-prof', `--cpu-prof-dir=${this.profileOf(name)}`)
     return [...node, join(ROOT, 'dist/daemons/metallb.js'), daemon]
   }

@@ -6,8 +6,7 @@ import { objectPath } from '../../src/adapters/kube/paths.ts'
 import { table } from '../../src/adapters/system/terminal.ts'
 import { nodes, pods } from '../../src/api/index.ts'
 import { NAMESPACE, speakerPod } from '../../src/lab/cluster/objects.ts'
-import { ROOT } from '../../src/lab/programs.ts'
-import { startProgram } from '../../tools/image/layers.ts'
+import { nodeCommand } from '../../src/lab/programs.ts'
 import { Cgroup } from '../cgroup.ts'
 import { Cluster, UPSTREAM } from '../churn/cluster.ts'
 import { install } from '../churn/install.ts'
@@ -31,12 +30,10 @@ const GRACE_MS = 5000
 const options = parseOptions(process.argv.slice(2))
 rmSync(RESULTS, { recursive: true, force: true })
 mkdirSync(join(RESULTS, 'logs'), { recursive: true })
-const ours = join(RESULTS, 'speaker')
-writeFileSync(ours, startProgram('speaker', process.execPath, join(ROOT, 'dist/daemons')), { mode: 0o755 })
-const programs = new Map([
-  ['upstream', join(UPSTREAM, 'speaker')],
-  ['ours', ours],
-  ...options.furtherPrograms.map(file => [file, file] as const),
+const programs = new Map<string, readonly string[]>([
+  ['upstream', [join(UPSTREAM, 'speaker')]],
+  ['ours', nodeCommand('metallb', ['speaker'])], // as the entry point of the image
+  ...options.furtherPrograms.map(file => [file, [file]] as const),
 ])
 
 const cluster = new Cluster(CLUSTER_OPTIONS, 'ours')
@@ -71,13 +68,13 @@ function cellsOf(runs: readonly Measurement[]): string[] {
   })
 }
 
-async function measure(name: Case, program: string, millicores: number): Promise<Measurement> {
+async function measure(name: Case, program: readonly string[], millicores: number): Promise<Measurement> {
   const cgroup = new Cgroup('metallb-bench-start')
   cgroup.limit(millicores)
   try {
-    if (name !== 'alone') for (const peer of peers) await cluster.startSpeaker(peer, [program])
+    if (name !== 'alone') for (const peer of peers) await cluster.startSpeaker(peer, program)
     if (name === 'peers') for (const untilPeerReplies of untilPeersReply) await untilPeerReplies()
-    return await startAndStop(cgroup.commandFor(program))
+    return await startAndStop(cgroup.commandFor(...program))
   } finally {
     await cluster.processes.stop(spec => cluster.speakers.includes(spec.name), 0)
     cgroup.remove()

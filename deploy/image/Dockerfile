@@ -24,10 +24,12 @@ LABEL org.opencontainers.image.licenses="Apache-2.0"
 LABEL org.opencontainers.image.version="$METALLB_BUILD_VERSION"
 LABEL org.opencontainers.image.revision="$METALLB_BUILD_COMMIT"
 
+# The entry points of the daemons do what /controller and /speaker do, without starting Node.js twice.
 FROM files AS controller
 LABEL org.opencontainers.image.title="MetalLB controller"
 USER 65534
-ENTRYPOINT ["/controller"]
+ENTRYPOINT ["/usr/bin/node", "--single-threaded-gc", "--no-concurrent-recompilation", "--no-concurrent-sparkplug", \
+  "--max-semi-space-size=1", "/metallb/dist/metallb.js", "controller"]
 
 FROM files AS configmaptocrs
 LABEL org.opencontainers.image.title="MetalLB configmaptocrs"
@@ -36,4 +38,5 @@ ENTRYPOINT ["/configmaptocrs"]
 # As root: with `allowPrivilegeEscalation: false` the kernel gives NET_RAW to no other user.
 FROM files AS speaker
 LABEL org.opencontainers.image.title="MetalLB speaker"
-ENTRYPOINT ["/speaker"]
+ENTRYPOINT ["/usr/bin/node", "--single-threaded-gc", "--no-concurrent-recompilation", "--no-concurrent-sparkplug", \
+  "--max-semi-space-size=1", "/metallb/dist/metallb.js", "speaker"]

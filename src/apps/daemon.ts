@@ -24,6 +24,7 @@ import {
 import { JsonLogger, parseLogLevel } from '../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.ts'
 import { systemClock as clock } from '../adapters/system/clock.ts'
+import { dropLoadedCodeAfterStart, setMemoryFlags } from '../adapters/system/memory.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
 import { hasRouteTo } from '../adapters/system/udp.ts'
 import { CONTACT_PATH, PROCESS_METRICS, type Task } from '../ports/index.ts'
@@ -80,6 +81,8 @@ export interface Daemon<S extends FlagSpecs> {
   readonly flags: S
   /** Address of the probe port; undefined for all addresses. */
   readonly probeHost?: string
+  /** A task starts a thread. That loads faster if V8 keeps the flags of the start until all tasks run. */
+  readonly startsThread?: boolean
   /** Checks flags and files before any socket is opened. @throws Fatal */
   check?(flags: FlagValues<S>): void
   /** Builds the tasks, in the order in which they start. @throws Fatal */
@@ -145,6 +148,7 @@ async function run<S extends FlagSpecs>(
   ending: AbortSignal,
 ): Promise<void> {
   const common = flags as unknown as CommonFlags
+  if (!daemon.startsThread) setMemoryFlags()
   const tls = readTlsFlags(daemon.name, common, log)
   const namespace = common.namespace || serviceAccountNamespace()
   daemon.check?.(flags)
@@ -167,6 +171,8 @@ async function run<S extends FlagSpecs>(
   readiness.follow(tasks)
   log.info({ op: 'Run', msg: 'Starting Manager' })
   await startAll(tasks, log)
+  if (daemon.startsThread) setMemoryFlags()
+  dropLoadedCodeAfterStart()
   await whenAborted(ending)
   await stopAll([probes, ...tasks], log)
 }

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { KNOWN_NODE_FLAGS } from '../adapters/system/node-flags.ts'
+import { START_FLAGS } from '../adapters/system/node-flags.ts'
 
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -28,7 +28,7 @@ export function programFile(program: keyof typeof PROGRAMS): string {
 
 export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly string[] = []): string[] {
   // The flags that save memory cost CPU time, so the lab's own programs run without them.
-  const flags = program === 'metallb' ? KNOWN_NODE_FLAGS : ['--single-threaded']
+  const flags = program === 'metallb' ? START_FLAGS : ['--single-threaded']
   return [process.execPath, ...flags, programFile(program), ...args]
 }
 

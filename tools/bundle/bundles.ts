@@ -15,6 +15,7 @@ const ENTRIES = {
     metallb: 'src/apps/metallb.ts',
     'responder-worker': 'src/apps/speaker/responder-worker.ts',
     'bfd-worker': 'src/apps/speaker/bfd-worker.ts',
+    'code-cache': 'src/adapters/system/code-cache.ts',
   },
   tools: {
     metallbctl: 'src/apps/metallbctl.ts',

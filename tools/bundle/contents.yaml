@@ -2,6 +2,8 @@
 # A folder that is new in a daemon costs memory on every node: add it here only if the daemon needs it.
 metallb:
   - apps
+code-cache:
+  - adapters/system
 responder-worker:
   - adapters/linux
   - adapters/linux/healthz
@@ -350,6 +352,7 @@ tools:
   - protocols/bgp
   - protocols/bytes
   - protocols/ethernet
+  - protocols/holders
   - protocols/ndp
   - speaker-api
 page:

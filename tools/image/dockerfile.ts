@@ -21,7 +21,7 @@ export function buildImage(): string {
 export function readImages(args: Readonly<Record<string, string>> = {}): Map<string, ImageConfig> {
   const stages = new Map<string, ImageConfig>()
   let stage = ''
-  for (const line of readFileSync(DOCKERFILE, 'utf8').split('\n')) {
+  for (const line of readFileSync(DOCKERFILE, 'utf8').replaceAll('\\\n', '').split('\n')) {
     const [, instruction, rest = ''] = line.match(/^(FROM|ENV|USER|ENTRYPOINT|LABEL) +(.*)$/) ?? []
     const config = stages.get(stage) ?? { Labels: {} }
     if (instruction === 'FROM') {

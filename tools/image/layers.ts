@@ -16,8 +16,10 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
-import { NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
+import { basename, dirname, join, resolve } from 'node:path'
+import { CACHE_ENDING } from '../../src/adapters/system/code-cache.ts'
+import { START_FLAGS } from '../../src/adapters/system/node-flags.ts'
+import { compileArguments } from '../bundle/code-caches.ts'
 import { openApt } from './apt.ts'
 import { runProgram } from './program.ts'
 
@@ -25,6 +27,8 @@ import { runProgram } from './program.ts'
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
 export type Architecture = keyof typeof ARCHITECTURES
 export const OWN_ARCHITECTURE = process.arch === 'x64' ? 'amd64' : process.arch
+
+const EMULATORS: Readonly<Record<Architecture, string>> = { amd64: 'qemu-x86_64', arm64: 'qemu-aarch64' }
 
 /** Is told each step of the build as it begins. */
 export type Progress = (step: string) => void
@@ -61,6 +65,7 @@ export async function writeLayers(architecture: Architecture, dir: string, progr
   const [runtime, program] = [join(dir, 'runtime'), join(dir, 'program')]
   await writeRuntime(runtime, { packages, debian, architecture })
   writeProgram(program, join(packages, '@koromix'))
+  await writeCodeCaches(runtime, program, architecture, progress)
   for (const source of ['npm', 'debian']) rmSync(join(dir, source), { recursive: true })
   return [runtime, program]
 }
@@ -156,7 +161,9 @@ async function neededBy(files: readonly string[], provided: ReadonlyMap<string, 
 
 function writeProgram(root: string, nativeLibrary: string): void {
   const home = join(root, 'metallb')
-  cpSync('dist/daemons', join(root, BUNDLES), { recursive: true, filter: file => !file.endsWith('.map') })
+  // The code caches in dist/ are for the Node of this machine.
+  const isShipped = (file: string) => !file.endsWith('.map') && !file.endsWith(CACHE_ENDING)
+  cpSync('dist/daemons', join(root, BUNDLES), { recursive: true, filter: isShipped })
   cpSync(nativeLibrary, join(home, 'node_modules/@koromix'), {
     recursive: true,
     filter: file => !file.includes('musl'),
@@ -173,6 +180,18 @@ function writeProgram(root: string, nativeLibrary: string): void {
     symlinkSync(target, join(beside, name))
 }
 
+/** Only the image's own Node can write them. For another architecture that takes an emulator, which may be missing. */
+async function writeCodeCaches(runtime: string, program: string, architecture: Architecture, progress?: Progress) {
+  const isOwn = architecture === OWN_ARCHITECTURE
+  const emulator = isOwn ? [] : [EMULATORS[architecture], '-L', resolve(runtime)]
+  const command = [...emulator, join(runtime, NODE), ...compileArguments(join(program, BUNDLES))]
+  // The user's options for Node could change V8's flags, and the daemons would refuse the caches.
+  const { code } = await runProgram(command, { env: { NODE_OPTIONS: '' }, mayFail: !isOwn })
+  if (code === 0) return
+  const cause = `${EMULATORS[architecture]} (package qemu-user) is missing or has failed`
+  progress?.(`leaving out the code caches for ${architecture}, so its daemons start more slowly: ${cause}`)
+}
+
 /** No scanner looks inside a bundle, but each reads files named package.json. */
 function listBundledPackages(folder: string): void {
   for (const { name, version, license } of JSON.parse(readFileSync('dist/packages.json', 'utf8')).daemons) {
@@ -182,10 +201,17 @@ function listBundledPackages(folder: string): void {
   }
 }
 
-/** The images have no shell, and a `#!` line takes only one argument. So a short program gives Node its flags. */
-export function startProgram(program: string, node = NODE, bundles = BUNDLES): string {
-  const argv = [node, ...NODE_FLAGS, `${bundles}/metallb.js`, program]
-  return `#!${node} --no-warnings
-process.execve('${node}', [...${JSON.stringify(argv)}, ...process.argv.slice(2)], process.env)
+/** The command line of a program in the images. The Dockerfile repeats it for the daemons that an image starts. */
+export function commandOf(program: string): string[] {
+  return [NODE, ...START_FLAGS, `${BUNDLES}/metallb.js`, program]
+}
+
+/**
+ * For a Pod that names a path as its command. The images have no shell, and a `#!` line takes only one argument. So a
+ * short program starts Node again, with its flags.
+ */
+function startProgram(program: string): string {
+  return `#!${NODE} --no-warnings
+process.execve('${NODE}', [...${JSON.stringify(commandOf(program))}, ...process.argv.slice(2)], process.env)
 `
 }

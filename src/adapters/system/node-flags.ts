@@ -1,25 +1,36 @@
-/** The flags with which Node runs the daemons: in the images, the lab and the benchmarks. */
-export const NODE_FLAGS = [
+/**
+ * The flags with which Node starts the daemons: in the images, the lab and the benchmarks. V8 accepts compiled code
+ * only under the flags with which it was compiled, and these are among the few that it does not compare. Any other flag
+ * here would make Node compile its own modules, and ours, at each start.
+ */
+export const START_FLAGS = [
   // V8's helper threads would delay the threads that answer ARP and BFD.
-  '--single-threaded',
+  '--single-threaded-gc',
+  '--no-concurrent-recompilation',
+  '--no-concurrent-sparkplug',
   '--max-semi-space-size=1',
+]
+
+/** The flags that save memory. A daemon sets them itself, when its code is loaded. */
+const MEMORY_FLAGS = [
   '--optimize-for-size',
   // Otherwise V8 collects no young objects while it marks the old ones, and a burst of work doubles the heap.
   '--no-separate-gc-phases',
   // V8 lets even a small heap grow by 8 MB between full collections. This starts them halfway.
   '--incremental-marking-soft-trigger=50',
-  // The snapshot comes with compiled code for all of Node's modules, which V8 refuses under other flags but which stays
-  // in memory.
-  '--no-node-snapshot',
-  // The optimizing compilers take several MB, so they run only for code that is really hot.
+  // Otherwise a function that was busy once, as in the start, keeps its code for ever.
+  '--flush-baseline-code',
+  // The optimizing compilers take several MB. The smaller one runs only for code that is really hot.
   '--invocation-count-for-maglev=20000',
-  '--invocation-count-for-turbofan=200000',
+  // A higher count would not hold back the larger one: functions that ran during the start keep the default count.
+  '--no-turbofan',
 ]
 
 /**
- * Node refuses flags that its V8 does not have. The npm package also runs on other versions than that of the images.
+ * The npm package also runs on other versions than that of the images. Older ones have no other optimizing compiler
+ * than Turbofan, and newer ones complain of a flag that they lack.
  */
 const MAJOR = Number.parseInt(process.versions.node, 10)
-export const KNOWN_NODE_FLAGS = NODE_FLAGS.filter(
-  flag => !(MAJOR === 20 && flag.includes('turbofan')) && !(MAJOR > 24 && flag.includes('gc-phases')),
+export const KNOWN_MEMORY_FLAGS = MEMORY_FLAGS.filter(
+  flag => !(MAJOR < 24 && flag.includes('turbofan')) && !(MAJOR > 24 && flag.includes('gc-phases')),
 )

@@ -17,6 +17,7 @@ const speaker: Daemon<typeof speakerFlags> = {
   name: 'speaker',
   flags: speakerFlags,
   probeHost: '127.0.0.1',
+  startsThread: true,
   check(flags) {
     if (flags['node-name'] === '')
       throw new Fatal({ error: 'must specify --node-name or METALLB_NODE_NAME', msg: 'missing configuration' })

@@ -7,18 +7,19 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { must } from '../../../src/lab/index.ts'
 import { readImages } from '../../../tools/image/dockerfile.ts'
+import { commandOf } from '../../../tools/image/layers.ts'
 
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'))
 
-test('the images start what upstream has at the same path, the controller not as root', () => {
+test('the images start the same as /controller and /speaker do, the controller not as root', () => {
   const labels = { METALLB_BUILD_VERSION: 'v1', METALLB_BUILD_COMMIT: 'abc' }
   const images = readImages(labels)
   assert.deepEqual(
     [...images].map(([name, { Entrypoint, User }]) => [name, Entrypoint, User]),
     [
-      ['controller', ['/controller'], '65534'],
+      ['controller', commandOf('controller'), '65534'],
       ['configmaptocrs', ['/configmaptocrs'], undefined],
-      ['speaker', ['/speaker'], undefined],
+      ['speaker', commandOf('speaker'), undefined],
     ],
   )
   for (const [name, { Labels }] of images) {

@@ -4,7 +4,9 @@ import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, wr
 import { join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { parse } from 'yaml'
+import { START_FLAGS } from '../../../src/adapters/system/node-flags.ts'
 import { must, type Output, run } from '../../../src/lab/index.ts'
+import { commandOf } from '../../../tools/image/layers.ts'
 import { parseOptions } from '../../../tools/release/options.ts'
 import { Registry } from '../../../tools/release/registry.ts'
 import { IMAGES, imageRoot, OWN, whyNoImages } from '../../framework/deploy/image-root.ts'
@@ -69,21 +71,23 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
     assert.equal(await digestIn(`docker://${registry}/speaker:${version}`), await digestIn(`oci:${IMAGES}:speaker`))
   })
 
-  test('the speaker of the arm64 image starts, and loads its native library', async () => {
+  test('the speaker of the arm64 image starts, loads its native library, and accepts its code cache', async () => {
     const image = `docker://${registry}/speaker:${version}`
     await shell(`cd ..; skopeo --override-arch=arm64 copy --src-tls-verify=false ${image} oci:arm64:speaker
       umoci unpack --image=arm64:speaker unpacked`)
     const root = join(dir, 'unpacked/rootfs')
-    // qemu-user ends at an execve, so this takes the arguments that /speaker would pass.
-    const [node, ...args] = JSON.parse(readFileSync(join(root, 'speaker'), 'utf8').match(/\["[^\]]*\]/)![0])
+    const [node, ...args] = commandOf('speaker')
     const emulate = (...argv: string[]) =>
       run(['env', `--chdir=${root}/metallb`, 'qemu-aarch64', '-L', root, root + node, ...argv], { timeoutMs: 400_000 })
-    const help = await emulate(...args.map((word: string) => word.replace(/^\//, `${root}/`)), '--help')
+    const help = await emulate(...args.map(word => word.replace(/^\//, `${root}/`)), '--help')
     assert.equal(help.code, 0, help.stderr)
     assert.match(help.stderr, /^Usage of speaker:/)
     const getuid = "require('@koromix/koffi-linux-arm64').load('libc.so.6').func('int getuid()')()"
     const native = await emulate('--print', `process.arch + ' ' + ${getuid}`)
     assert.equal(native.stdout, `arm64 ${process.getuid!()}\n`, native.stderr)
+    const isRejected = "require('./dist/code-cache.js').compileCached('dist/speaker.bundle.js').cachedDataRejected"
+    const cache = await emulate(...START_FLAGS, '--print', isRejected)
+    assert.equal(cache.stdout, 'false\n', cache.stderr)
   })
 
   test('the chart in the registry and the manifests name its images, and no tag that moves', async () => {
