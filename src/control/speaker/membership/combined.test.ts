@@ -179,3 +179,15 @@ test('once memberlist has contradicted the silence of a node, a suspicion does n
   assert.equal(combine(known).get('b'), 'silent')
   assert.equal(combine(known, new Map([['b', 'contradicted']])).get('b'), 'contradicted')
 })
+
+test('a node that is listed again does not count until it hears the others', () => {
+  function statusOf(doesNotHear: string[], before: [string, MemberStatus][]): MemberStatus | undefined {
+    const evidence = { ...direct('alive', 50), doesNotHear }
+    const input = { self: 'a', listed: new Map([['b', speaker]]), direct: new Map([['b', evidence]]) }
+    return combine({ ...input, nowMs: NOW, trustMs: 10_000 }, new Map(before)).get('b')
+  }
+  assert.equal(statusOf(['a', 'c'], []), 'joining')
+  assert.equal(statusOf(['a', 'c'], [['b', 'joining']]), 'joining')
+  assert.equal(statusOf([], [['b', 'joining']]), 'listed')
+  assert.equal(statusOf(['a', 'c'], [['b', 'listed']]), 'listed', 'only memberlist drops a member that is heard')
+})

@@ -5,7 +5,7 @@ import type { ListedMember } from './memberlist.ts'
 export type MemberStatus =
   /** Memberlist lists it as alive or suspect, and nothing contradicts that. */
   | 'listed'
-  /** Its speaker cannot announce yet. */
+  /** Its speaker cannot announce yet, or has yet to hear the others. */
   | 'joining'
   /** Its last heartbeat announced that it stops. */
   | 'leaving'
@@ -55,7 +55,10 @@ export function combine(
   for (const [node, member] of listed) {
     if (node === self) continue
     const evidence = member.heartbeats ? direct.get(node) : undefined
-    const { joining } = statusFrom(member, evidence)
+    // A node that cannot receive is listed again whenever it gossips a change, and must not get its addresses back.
+    const isOut = before !== undefined && (before.get(node) ?? 'joining') === 'joining'
+    const isStillDeaf = isOut && evidence?.state === 'alive' && evidence.doesNotHear.length > 0
+    const joining = statusFrom(member, evidence).joining || isStillDeaf
     const status = evidence ? statusOf(evidence, member.suspect, node, input, before?.get(node)) : 'listed'
     // A dropped node stays dropped when its silence is no longer confirmed: the speaker that confirmed it may have
     // failed too, and one that has joined since has never heard the node.
