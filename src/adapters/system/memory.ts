@@ -5,6 +5,9 @@ import { KNOWN_MEMORY_FLAGS, START_FLAGS } from './node-flags.ts'
 
 /** By then a daemon has read its first lists, and serves. */
 const STARTED_MS = 10_000
+const MAX_DELAY_MS = 3_600_000
+/** A process that gets less than this tenth of a core is starved. */
+const TRIAL = { cpuMs: 20, withinMs: 200 }
 /** A larger heap would pause the daemon for too long, and its frequent collections drop unused code anyway. */
 const MAX_HEAP_BYTES = 32 * 2 ** 20
 
@@ -31,6 +34,19 @@ export function dropLoadedCode(): void {
   setFlagsFromString('--no-stress-flush-code')
 }
 
-export function dropLoadedCodeAfterStart(): void {
-  setTimeout(dropLoadedCode, STARTED_MS).unref()
+/** A starved process would take seconds for it, and lose its BGP sessions. That one tries again, ever more rarely. */
+export function dropLoadedCodeAfterStart(delayMs = STARTED_MS): void {
+  if (!hasStartFlags() || delayMs > MAX_DELAY_MS) return
+  setTimeout(() => (isStarved() ? dropLoadedCodeAfterStart(2 * delayMs) : dropLoadedCode()), delayMs).unref()
+}
+
+/** Neither a CPU limit nor a saturated node shows until the process asks for CPU time, so this uses some. */
+function isStarved(): boolean {
+  const before = process.cpuUsage()
+  const deadline = performance.now() + TRIAL.withinMs
+  while (performance.now() < deadline) {
+    const { user, system } = process.cpuUsage(before)
+    if ((user + system) / 1000 >= TRIAL.cpuMs) return performance.now() >= deadline
+  }
+  return true
 }
