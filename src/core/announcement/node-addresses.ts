@@ -20,7 +20,7 @@ const inPools = memoized(({ pools }: Config) =>
   memoized(({ addresses }: Node) => addresses.filter(address => pools.some(pool => poolHas(pool, address)))),
 )
 
-export class NodeAddresses {
+class NodeAddresses {
   /** For each address of a pool that nodes have: these nodes, sorted. */
   readonly nodesByAddress = new Map<string, readonly string[]>()
   /** For each address of a pool that living nodes list and really have: the first of these nodes by name. */
