@@ -134,7 +134,7 @@ test('whenever a holder is cut off, packets are passed to it for 10 s, not after
     }
 })
 
-test('without packets to pass and without a verdict, a dead holder is gone after 31 s, and back 10 s after its return', () => {
+test('without any event, a dead holder is gone after 31 s, and is back 10 s after its return', () => {
   for (let phaseMs = 0; phaseMs < PERIOD_MS; phaseMs += 1000) {
     const { nodes, faults, run, pathFrom } = network(2)
     nodes[0]!.hold([WEB])

@@ -134,6 +134,7 @@ describe('exactly one node answers', { skip }, () => {
     await waitFor(isAloneInItsView, `${owner} to drop both other nodes`, 30_000)
     await setPort(lab.plan, owner, 'master br0')
     await waitFor(clientUsesOwner, `the client to use ${owner} again`, 10_000)
+    await isAlone(owner) // the other node still answers for a moment
   })
 
   test('when all speakers restart together, without reports of address conflicts between speakers', async () => {

@@ -3,7 +3,7 @@ import type { Interfaces, NetworkInterface } from '../../../ports/index.ts'
 import { onReadable } from '../ffi.ts'
 import { NetlinkReader } from './reader.ts'
 
-/** Follows the interfaces on the main thread. `current` gives the same array until one changes. The socket stays open. */
+/** Follows the interfaces. `current` gives the same array until one changes. The socket stays open. */
 export class InterfaceList implements Interfaces {
   readonly #reader = new NetlinkReader()
   readonly #listeners = new Listeners()

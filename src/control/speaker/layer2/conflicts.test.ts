@@ -165,7 +165,7 @@ for (const [isCutOff, name, defended] of [
   [true, 'eth0', [VIP]],
   [false, 'eth1', [VIP]],
 ] as const)
-  test(`a node ${isCutOff ? 'that is cut off' : 'among others'} hears a speaker on ${name}, with clients on eth0`, () => {
+  test(`a node ${isCutOff ? 'that is cut off' : 'among others'} hears a speaker on ${name}; eth0 has clients`, () => {
     const addresses = [{ address: parseAddress('192.168.1.2')!, length: 24 }]
     interfaces.set(anInterface('eth0', { addresses }), anInterface('eth1', { index: 2 }))
     lifecycle.set({ isCutOff })
