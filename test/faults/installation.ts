@@ -47,7 +47,8 @@ webhooks:
       service: { name: metallb-webhook-service, namespace: metallb-system,
         path: /validate-metallb-io-v1beta1-ipaddresspool }`),
     phase: 'installation',
-    says: /webhook.*certificate/,
+    says: /ValidatingWebhookConfiguration leftover is left over/,
+    advises: /kubectl delete validatingwebhookconfiguration leftover/,
   },
   {
     name: 'MetalLB is installed twice',
