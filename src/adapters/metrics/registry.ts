@@ -1,8 +1,8 @@
-/** Implements the port Metrics with prom-client, and creates the text for Prometheus. */
-import PromCounter from 'prom-client/lib/counter.js'
-import PromGauge from 'prom-client/lib/gauge.js'
-import PromHistogram from 'prom-client/lib/histogram.js'
-import PromRegistry from 'prom-client/lib/registry.js'
+/** Implements the port Metrics with Prometheus's own client library, and creates the text for Prometheus. */
+import PromCounter from '@prometheus-io/client/lib/counter.js'
+import PromGauge from '@prometheus-io/client/lib/gauge.js'
+import PromHistogram from '@prometheus-io/client/lib/histogram.js'
+import PromRegistry from '@prometheus-io/client/lib/registry.js'
 import { Listeners } from '../../core/collections/listeners.ts'
 import type { Counter, Gauge, Histogram, MetricDescription, Metrics } from '../../ports/index.ts'
 
