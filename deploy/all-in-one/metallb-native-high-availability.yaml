@@ -2459,7 +2459,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.5.0
+        image: metallb-ts/controller:0.6.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2571,7 +2571,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: metallb-ts/speaker:0.5.0
+        image: metallb-ts/speaker:0.6.0
         livenessProbe:
           failureThreshold: 2
           httpGet:
@@ -2667,7 +2667,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.5.0
+        image: metallb-ts/speaker:0.6.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
