@@ -23,7 +23,6 @@ export const ALLOCATION: readonly Fault[] = [
     service: 'second',
     phase: 'allocation',
     says: /default\/web/,
-    isTypical: true,
   },
   {
     name: 'two Services share an address and want the same port',
@@ -73,7 +72,6 @@ export const ALLOCATION: readonly Fault[] = [
     service: 'late',
     phase: 'allocation',
     says: /exhausted|no free/,
-    isTypical: true,
   },
   {
     name: 'the pool serves another namespace',

@@ -28,7 +28,6 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     service: 'lonely',
     phase: 'announcement',
     says: /no Pod matches its selector app=wbe/,
-    isTypical: true,
   },
   {
     name: 'the only Pod is not ready',
@@ -56,7 +55,6 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     service: 'quiet',
     phase: 'announcement',
     says: /no L2Advertisement/,
-    isTypical: true,
   },
   {
     name: 'every node has the label that excludes it',
@@ -129,7 +127,6 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     },
     phase: 'announcement',
     says: /both announce the address by layer 2/,
-    isTypical: true,
   },
   {
     name: 'the ports between the speakers are blocked',

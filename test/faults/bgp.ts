@@ -52,7 +52,6 @@ export const BGP: readonly Fault[] = [
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
     ...routed,
     says: /ASN 64513, want 64999/,
-    isTypical: true,
   },
   {
     name: 'the own AS number is wrong',

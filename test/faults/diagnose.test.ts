@@ -1,4 +1,4 @@
-/** `metallbctl diagnose` in a healthy lab, from a bundle, and with --watch. diagnose.slow.test.ts provokes faults. */
+/** `metallbctl diagnose` in a healthy lab, from a bundle, and with --watch. run.ts provokes the faults. */
 
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -85,6 +85,12 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
     assert.ok(content.includes('spare') && !content.includes(password) && !content.includes('former-password'))
     const { stdout } = await run([...METALLBCTL, 'diagnose', 'service', 'default/orphan', '-o', 'json', '-f', file])
     assert.deepEqual(JSON.parse(stdout).verdict, live.verdict)
+  })
+
+  test('of six diagnoses at once, none calls an unreachable Service healthy', async t => {
+    t.after(await scene.filter(await scene.ownerOf(), 'prerouting', 'iifname eth0 tcp dport 80 drop', -300))
+    const all = await Promise.all(Array.from({ length: 6 }, () => scene.diagnose(['service', 'default/web'])))
+    for (const { verdict } of all) assert.match(verdict.status, /fail|unknown/, verdict.summary)
   })
 
   test('--watch prints that the owner changes, and a summary at Ctrl-C', async t => {

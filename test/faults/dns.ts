@@ -17,7 +17,7 @@ async function startDnsmasq(scene: LabScene, name: string, targetPort: number, f
   return all(remove, await scene.exec(`pod.default.${name}`, start, `kill $(cat ${pidFile})`))
 }
 
-const COMMON = { shows: arpAnswers(1), skip: whyNotInstalled('dnsmasq'), isTypical: true }
+const COMMON = { shows: arpAnswers(1), skip: whyNotInstalled('dnsmasq') }
 const ANSWERS = { ...HEALTHY, says: /^no problem was found in the cluster$/, advises: /dig @/ }
 
 export const DNS: readonly Fault<LabScene>[] = [

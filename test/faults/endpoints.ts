@@ -24,7 +24,6 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     service: 'wrong-port',
     phase: 'endpoints',
     says: /port 9999.*accepts no connection.*connection refused/,
-    isTypical: true,
   },
   {
     name: 'no Pod has the named port',
@@ -90,7 +89,6 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     status: 'unknown',
     phase: 'endpoints',
     says: /not known as Pods or nodes were not tested/,
-    isTypical: true,
   },
   {
     name: 'with --any-endpoint, such an endpoint refuses connections',
@@ -100,7 +98,6 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     ask: ['service', 'default/asked', '--any-endpoint'],
     phase: 'endpoints',
     says: /port 8080 accepts no connection/,
-    isTypical: true,
   },
   {
     name: 'large packets to and from a Pod are lost',

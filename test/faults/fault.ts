@@ -27,8 +27,6 @@ export interface Fault<S extends Scene = Scene> extends Expected {
   readonly client?: string
   /** The words after `diagnose`, where it is not asked about a Service. */
   readonly ask?: readonly string[]
-  /** It stands for its kind in `npm run test:slow`. */
-  readonly isTypical?: boolean
   /** Why it cannot be provoked on this machine. */
   readonly skip?: string | false
 }

@@ -120,7 +120,6 @@ const SET_UPS: readonly Fault<LabScene>[] = [
 export const HEALTHY_SET_UPS: readonly Fault<LabScene>[] = SET_UPS.map(one => ({
   ...HEALTHY,
   shows: answers,
-  isTypical: true,
   ...one,
   name: `healthy: ${one.name}`,
 }))

@@ -23,7 +23,6 @@ export const LAYER2: readonly Fault[] = [
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf()}" ether type arp arp operation reply`),
     phase: 'l2-answer',
     says: /the requests arrive, and the replies are lost/,
-    isTypical: true,
   },
   {
     name: 'ARP requests are lost',
@@ -49,7 +48,6 @@ export const LAYER2: readonly Fault[] = [
     },
     phase: 'l2-answer',
     says: /the nodes' gateway \(02:00:00:00:00:01\) answers for/,
-    isTypical: true,
   },
   {
     name: 'another node has the address on its loopback interface',

@@ -37,7 +37,6 @@ export const NODE: readonly Fault<LabScene>[] = [
     provoke: async scene => withoutRules(scene, await scene.ownerOf()),
     phase: 'node',
     says: /to no endpoint: kube-proxy('s rule .* is missing| has no rule)/,
-    isTypical: true,
   },
   {
     name: 'kube-proxy lacks only the rule for the address',
@@ -152,7 +151,6 @@ export const NODE: readonly Fault<LabScene>[] = [
     provoke: scene => drop(scene, 'forward', 'tcp dport 8080'),
     phase: 'node',
     says: /drops|lost/,
-    isTypical: true,
   },
   {
     name: 'a firewall on the owner drops the port of the Service',
