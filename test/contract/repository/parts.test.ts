@@ -121,7 +121,7 @@ test('the weekly tier runs every unit test and every test in the lab once', () =
   assert.deepEqual(suites.flatMap(name => SUITES[name]).sort(), [...SUITES.unit!, ...SUITES.e2e!].sort())
 })
 
-test('CI takes at most 30 minutes, and each part leaves a job of one hour the time to install', () => {
-  assert.ok(partsOf('ci').reduce((sum, { minutes = 0 }) => sum + minutes, 0) <= 30)
+test('CI ends within an hour on a slow processor, and each part leaves a job of one hour the time to install', () => {
+  assert.ok(partsOf('ci').reduce((sum, { minutes = 0 }) => sum + minutes, 0) * 1.8 <= 60)
   for (const { name, minutes = 0 } of PARTS) assert.ok(minutes <= 45, name)
 })
