@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Output, waitFor } from '../../../src/lab/index.ts'
-import { kubectl } from '../../framework/lab/commands.ts'
+import { netnsOf, type Output, waitFor } from '../../../src/lab/index.ts'
+import { kubectl, metricsOf } from '../../framework/lab/commands.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
 
 /** The status of the IPv6 pool counts more addresses than a JavaScript number holds. */
@@ -54,5 +54,7 @@ export async function checkCommands({ dir, metallbctl }: Installed, lab: string,
 
   for (const [command, output] of cases)
     assert.match(await succeed(...command.split(' '), '--kubeconfig', kubeconfig), output)
+  // The metrics library asks for a newer Node.js than our oldest.
+  assert.match(await metricsOf({ netns: netnsOf(lab, 'node1') }), /^metallb_speaker_announced\{.*\} 1$/m)
   await succeed('lab', 'down', '--name', lab)
 }

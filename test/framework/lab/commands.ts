@@ -1,7 +1,7 @@
 /** Commands for a lab or cluster. Unlike `Host.exec`, they reject if they fail, unless they say otherwise. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Host, inside, type Lab, must, type Output, programFile, run } from '../../../src/lab/index.ts'
+import { inside, type Lab, must, type Output, programFile, run } from '../../../src/lab/index.ts'
 import { OLDEST_NODE } from '../programs.ts'
 
 /** The bundle of the command line tool, which users run. */
@@ -49,7 +49,7 @@ export async function metallbctlOnNode(lab: Lab, args: string[]): Promise<Result
 }
 
 /** The metrics of the speaker or controller on this machine of a lab. Empty if it does not answer. */
-export async function metricsOf(host: Host): Promise<string> {
+export async function metricsOf({ netns }: Machine): Promise<string> {
   const token = 'Authorization: Bearer admin-token'
-  return (await host.exec(['curl', '-sk', '-H', token, 'https://127.0.0.1:9120/metrics'])).stdout
+  return (await run([...inside(netns), 'curl', '-sk', '-H', token, 'https://127.0.0.1:9120/metrics'])).stdout
 }
