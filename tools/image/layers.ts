@@ -186,7 +186,9 @@ async function writeCodeCaches(runtime: string, program: string, architecture: A
   const emulator = isOwn ? [] : [EMULATORS[architecture], '-L', resolve(runtime)]
   const command = [...emulator, join(runtime, NODE), ...compileArguments(join(program, BUNDLES))]
   // The user's options for Node could change V8's flags, and the daemons would refuse the caches.
-  const { code } = await runProgram(command, { env: { NODE_OPTIONS: '' }, mayFail: !isOwn })
+  // With a warm compile cache of its own, Node writes other bytes, and the image would not be reproducible.
+  const env = { NODE_OPTIONS: '', NODE_COMPILE_CACHE: '' }
+  const { code } = await runProgram(command, { env, mayFail: !isOwn })
   if (code === 0) return
   const cause = `${EMULATORS[architecture]} (package qemu-user) is missing or has failed`
   progress?.(`leaving out the code caches for ${architecture}, so its daemons start more slowly: ${cause}`)
