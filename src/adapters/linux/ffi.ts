@@ -175,6 +175,12 @@ export function eventfd(): number {
   return checked('eventfd', libcEventfd(0, EFD_SEMAPHORE | SOCK_NONBLOCK | SOCK_CLOEXEC))
 }
 
+const watches: { close(): void }[] = []
+// Node runs its event loop once more after JavaScript has ended. A callback at that time would abort the process.
+process.once('exit', () => {
+  for (const watch of watches) watch.close()
+})
+
 /** Calls back from the event loop while the descriptor is readable. That does not keep the process running. */
 export function onReadable(fd: number, callback: () => void): void {
   const readable = { readable: true }
@@ -184,6 +190,7 @@ export function onReadable(fd: number, callback: () => void): void {
   }
   const handle = koffi.node.poll(fd, readable, ready)
   handle.unref()
+  watches.push(handle)
 }
 
 /** The address of a buffer. Keep a reference to the buffer while the kernel may use the address. */
