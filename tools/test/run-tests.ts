@@ -28,6 +28,9 @@ const EXEC_ARGV = ['--single-threaded-gc']
 /** A file that takes this long is named when it ends, so that a long run shows its progress. */
 const SLOW_FILE_MS = 5000
 
+/** So much of its last output is shown for a process that fails outside its tests. */
+const OUTPUT_CHARACTERS = 4000
+
 /** A feature of the kernel, or data that is no part of every clone. */
 const NOT_INSTALLABLE = /(kernel|clone) lacks/
 
@@ -53,6 +56,9 @@ let passed = 0
 const skipped: Skipped[] = []
 const failures: string[] = []
 
+/** What Node's runner adds to the error of a test. Only the error of a whole file says how its process ended. */
+type TestError = Error & { failureType?: string; exitCode?: number | null; signal?: string | null }
+
 async function runFiles(files: string[], concurrency: number): Promise<void> {
   if (files.length === 0) return
   const stream = run({
@@ -67,13 +73,22 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
     if (skip === undefined) passed++
     else skipped.push({ test, reason: skip === true ? 'no reason given' : String(skip) })
   })
+  // Only this output explains a crash, or an error that came after the end of a test.
+  const outputs = new Map<string, string>()
+  const outputOf = (file = '') => outputs.get(resolve(file)) ?? ''
+  for (const event of ['test:stderr', 'test:diagnostic'] as const)
+    stream.on(event, ({ file = '', message }) => {
+      outputs.set(resolve(file), `${outputOf(file)}${message.trimEnd()}\n`.slice(-OUTPUT_CHARACTERS))
+    })
   stream.on('test:fail', ({ name: test, details, file, line }) => {
     // A suite fails with its tests, which say why; or in its body or a hook, of which its tests know nothing.
-    const { failureType, cause } = details.error as Error & { failureType?: string }
+    const { failureType, cause, exitCode, signal } = details.error as TestError
     if (details.type === 'suite' && failureType === 'subtestsFailed') return
     const error = cause instanceof Error ? cause : details.error
     console.error(`failed: ${test}: ${error.message.slice(0, 1000)}`)
-    failures.push(`${file}:${line} ${test}\n${error.stack ?? error.message}`)
+    const ending = signal ?? (exitCode && `exit code ${exitCode}`)
+    const reason = ending ? `the process ended with ${ending}\n${outputOf(file)}` : error.stack
+    failures.push(`${file}:${line} ${test}\n${reason ?? error.message}`)
   })
   stream.on('test:summary', ({ file, duration_ms: ms }) => {
     if (file === undefined || ms < SLOW_FILE_MS) return

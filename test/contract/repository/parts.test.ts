@@ -85,6 +85,15 @@ test('a suite that cannot be loaded fails the part', async () => {
   assert.equal((await run([testing(`test('fine'); describe('broken', () => import('./missing.js'))`)])).code, 1)
 })
 
+for (const [end, reason] of [
+  ['process.abort()', /ended with SIGABRT\n.*Native stack trace/s],
+  ['Promise.reject(new Error("too late"))', /ended with exit code 1\n.*too late/s],
+] as const)
+  test(`the log says why a file failed after its tests: ${end}`, async () => {
+    assert.equal((await run([testing(`test('fine', () => { setTimeout(() => ${end}, 100) })`)])).code, 1)
+    assert.match(readFileSync(join(folder, 'suite.log'), 'utf8'), reason)
+  })
+
 test('a missing program fails the part', async () => {
   assert.equal((await run([skipping('not installed: bird')])).code, 1)
 })
