@@ -70,7 +70,7 @@ export function manifestsFor(running: Running, additions: Additions): KubeObject
   for (const ours of workloads) {
     const { name } = ours.metadata
     const live = counterpartOf(ours, running)
-    const cpu = additions.hasPodPolicies ? undefined : cpuRequestOf(ours)
+    const cpu = additions.hasPodPolicies || keepsPriority(live, running) ? undefined : cpuRequestOf(ours)
     // A new agent runs where the speakers do.
     keepPlacement(ours, live ?? running.main)
     if (live) keepSettings(ours, live)
@@ -118,6 +118,15 @@ const resourcesOf = ({ metadata, spec }: Workload) =>
   spec.template.spec.containers.find(({ name }) => name === metadata.name)?.resources
 
 const cpuRequestOf = (ours: Workload) => (resourcesOf(ours) as { requests?: { cpu?: string } })?.requests?.cpu
+
+/**
+ * Our class and request are added only once, so that the user can remove them. Runs before 0.6.0 did not add them. A
+ * new agent goes without them if the speakers do.
+ */
+function keepsPriority(live: Workload | undefined, running: Running): boolean {
+  const wereAddedBefore = isOwn(running) && !/^0\.[0-5]\./.test(running.images?.tag ?? '')
+  return wereAddedBefore && (live !== undefined || !running.main.spec.template.spec.priorityClassName)
+}
 
 /** A new agent has the class of the speakers. */
 function ownSettingsOf(live: Workload | undefined, { main }: Running) {

@@ -101,6 +101,20 @@ describe("upstream's installations", needsUpstream(), () => {
     ])
   })
 
+  test('a class and a request that the user has removed stay away, but an installation of 0.5.0 gets them', () => {
+    const settingsAfter = (tag: string, removesThem: boolean) => {
+      const first = { ...ADDITIONS, images: { ...ADDITIONS.images, tag }, hasPodPolicies: removesThem }
+      const running = findRunning(manifestsFor(upstream('metallb-native.yaml'), first).filter(isWorkload))!
+      return manifestsFor(running, { ...ADDITIONS, values: { highAvailability: true } })
+        .filter(isWorkload)
+        .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
+    }
+    const ours = Array(3).fill(['metallb-system-speaker', { requests: { cpu: '25m' } }])
+    assert.deepEqual(settingsAfter('0.6.0-deploy.abc', true), Array(3).fill([undefined, undefined]))
+    assert.deepEqual(settingsAfter('0.6.0-deploy.abc', false), ours)
+    assert.deepEqual(settingsAfter('0.5.0-deploy.abc', true), ours)
+  })
+
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {
     const runWith = (running: Running, values: object) =>
       findRunning(manifestsFor(running, { ...ADDITIONS, values }).filter(isWorkload))!
