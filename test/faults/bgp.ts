@@ -51,7 +51,8 @@ export const BGP: readonly Fault[] = [
     shows: sessionsUp(0),
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
     ...routed,
-    says: /ASN 64513, want 64999/,
+    // BIRD refuses connections for some seconds after each error, so the speaker's test may or may not get its OPEN.
+    says: /ASN 64513, want 64999|has AS 64513, .*peerASN 64999/,
   },
   {
     name: 'the own AS number is wrong',
