@@ -142,6 +142,11 @@ guarantee('no-takeover', (breaks, holds) => {
     during(60, 70, 'health-port-opens', [third]),
     announced(61, third),
   ])
+  holds('the owner had been alone until just before', [
+    during(10, 50, 'link-down', [second, third]),
+    during(60, 70, 'health-port-opens', [third]),
+    announced(61, third),
+  ])
   holds('the owner had only just started', [during(10, 20, 'health-port-opens', [third]), announced(11, third)])
   const moved = [during(1, 30, 'link-down', [first]), announced(2, second), endpoints(9, second)]
   for (const protocol of ['layer2', 'bgp'] as const)
@@ -160,6 +165,9 @@ guarantee('no-takeover', (breaks, holds) => {
     at(10.2, { kind: 'stall', node: first, ms: 1500, delaysHeartbeats: false }),
   ]
   breaks("the owner's main thread has stalled", slowOwner)
+  const fourNodes = { nodes: [...NODES, 'node4'] }
+  breaks('it also misses one node', [during(1, 20, 'partition', [first], [third]), slowOwner], fourNodes)
+  holds('it also misses two', [during(1, 20, 'partition', [first], [third, 'node4']), slowOwner], fourNodes)
   holds('it has stalled where only memberlist detects failures', slowOwner, { closedPorts: ['heartbeats'] })
 })
 
@@ -211,6 +219,8 @@ guarantee('few-moves', (breaks, holds) => {
   breaks('a node without its address keeps answering beside the owner', [lacksAddress, yields])
   breaks('a node that the owner does not hear does', [isUnheard, yields])
   holds('the owner does not hear the queries of a node without its address', [lacksAddress, isUnheard, yields])
+  const seemsAlone = [20, 22, 24].flatMap(from => [announced(from, second), announced(from + 1)])
+  holds('it does not hear the client either', [lacksAddress, isUnheard, announced(11), seemsAlone])
   const lags = during(5, 60, 'watches-lag', [first, second])
   breaks('their watches lag, and nothing has changed', [lags, flaps])
   holds('they learn late of a drain', [lags, during(10, 12, 'node-drained', [third]), flaps])

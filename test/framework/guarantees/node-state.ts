@@ -100,6 +100,9 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   const staysUnready = state.speaker !== 'started' || isStuck || isInvalid || faults.has('peer-secret-missing')
   const expectsPort = clockMs < state.startedAt || faults.hit(node, 'health-port-opens')
   const isLate = faults.hit(node, 'watches-lag')
+  // A speaker that has lost all others cannot know whether they have the health port.
+  const others = header.options.nodes.filter(other => other !== node)
+  const hasPeer = others.some(other => step.nodes[other]!.speaker !== 'ended' && faults.reach(node, other))
   return {
     ...state,
     ...trustInRules(node, step),
@@ -119,7 +122,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
       'no-health-port',
       state.noHealthPortAt,
       expectsPort,
-      clockMs < state.portSeenUntil || !faults.hasLink(node),
+      clockMs < state.portSeenUntil || !hasPeer,
     ),
     portSeenUntil: endOf('no-health-port', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.

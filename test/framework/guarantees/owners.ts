@@ -76,8 +76,10 @@ export function fewMoves(run: Run, { service, address }: Subject): Judge {
     const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
     if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
     // It yields at each announcement of the owner, and answers again when its query gets no reply.
+    // That owner may not hear the client either, so the history need not list it.
     const queriesInVain = (node: string) =>
-      faults.hit(node, 'address-lost') && event.nodes.some(other => other !== node && !faults.passes(node, other))
+      faults.hit(node, 'address-lost') &&
+      run.options.nodes.some(other => faults.passes(other, node) && !faults.passes(node, other))
     return gaining
       .filter(node => gains.filter(other => other === node).length > MAX_GAINS && !queriesInVain(node))
       .map(node => `${node} takes it again and again`)
