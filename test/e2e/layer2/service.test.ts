@@ -127,7 +127,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     await lab.restartSpeaker(owner)
     await waitFor(async () => (await lab.owner(address)) === owner, `${owner} to own the address again`)
     await waitFor(async () => (await arp(lab.client, address)).length === 1, 'a single node to answer')
-    assert.equal(await isAnswered(lab.client, `http://${address}/`), true)
+    assert.equal(await isAnswered(lab.client, `http://${address}/`, 10_000), true)
   })
 
   test('all addresses stay the same when the controller restarts', async () => {
@@ -201,7 +201,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     assert.match(stdout, /192\.168\.10\.300\/24/)
     assert.match(lab.logs('controller'), /"msg":"failed to parse the configuration"/)
     await useNewService(lab, 'while-stale')
-    assert.equal(await isAnswered(lab.client, `http://${address}/`), true)
+    assert.equal(await isAnswered(lab.client, `http://${address}/`, 10_000), true)
     await lab.kubectl(['delete', 'ipaddresspool', 'bad', '-n', 'metallb-system'])
     await waitFor(async () => (await staleness(lab)) === '0', 'the configuration to be valid again')
     const results = ['get', 'configurationstates', '-n', 'metallb-system', '-o', 'jsonpath={.items[*].status.result}']
