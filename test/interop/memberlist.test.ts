@@ -137,7 +137,8 @@ scenario('cut off for a moment: suspected, and refuted in time, both ways', asyn
 })
 
 scenario('two hundred nodes in compressed, encrypted states and in packets of 8 kB', async net => {
-  const ours = await net.ours(1, { key: KEY, config: { udpBufferSize: 8000, suspicionMult: 20 } })
+  // A probe would make an invented node suspect, and serf does not add a node that is suspect when it joins.
+  const ours = await net.ours(1, { key: KEY, config: { udpBufferSize: 8000, probeIntervalMs: 3_600_000 } })
   ours.write('invent 200')
   await waitFor(async () => (await ours.members()).size === 201, 'ours to know 201 nodes')
   const serf = await net.serf(2, [`-encrypt=${KEY}`])
