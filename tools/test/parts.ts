@@ -35,7 +35,7 @@ const TABLE: readonly Row[] = [
 
   ['extended', 'weekly', 14.6, 'extended'],
   ['debian/12', 'weekly', 31, 'debian bookworm'],
-  ['debian/13', 'weekly', 32.3, 'debian trixie'],
+  ['debian/13', 'weekly', 21.5, 'debian trixie'],
   ['kernel', 'weekly', 4.3, 'kernel'],
   ['simulation/fixed', 'weekly', 33.8, 'simulation --release'],
   ['robustness/cpu-limit', 'weekly', 2.2, 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
