@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { X509Certificate } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
+import { connect as connectTcp } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
@@ -214,6 +216,12 @@ test('a plain path needs no token by HTTP, and still needs one by HTTPS on the s
   const { server } = await open(t, { authorize: refuse, plainPaths: () => ['/metrics'] })
   assert.deepEqual(await getPlain(server.port, '/metrics'), [200, 'metallb_x 1\n'])
   assert.equal((await get(server.port, '/metrics')).status, 401)
+})
+
+test("idle connections do not lock out kubelet's probe", async t => {
+  const { server } = await open(t, { plainPaths: () => ['/metrics'] })
+  for (let count = 0; count < 200; count++) await once(connectTcp(server.port, '127.0.0.1'), 'connect')
+  assert.equal((await getPlain(server.port, '/metrics'))[0], 200)
 })
 
 test('no other path is served by HTTP, even to a token that may read it', async t => {

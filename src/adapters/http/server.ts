@@ -2,6 +2,7 @@ import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'n
 import type { AddressInfo, Socket } from 'node:net'
 import type { KeyPair } from '../../ports/index.ts'
 import { http, https } from '../system/node-http.ts'
+import { OpenConnections } from './connections.ts'
 import type { TlsOptions } from './tls-options.ts'
 
 export interface Answer {
@@ -38,7 +39,7 @@ export interface Caller {
 type Answerer = (url: URL, caller: Caller) => Promise<Answer>
 
 /** Answers GET and HEAD with one function. A rejection becomes status 500. */
-export function openServer(answer: Answerer, tls?: TlsOptions & KeyPair) {
+export function openServer(answer: Answerer, tls?: TlsOptions & KeyPair): Server {
   const listener = guarded(async (request, response) => {
     request.resume()
     const { status = 200, type = PLAIN_TEXT, headers, body } = await answerOf(answer, request)
@@ -50,9 +51,7 @@ export function openServer(answer: Answerer, tls?: TlsOptions & KeyPair) {
     })
     response.end(request.method === 'HEAD' ? undefined : body)
   })
-  const server: Server = tls ? https.createServer({ ...LIMITS, ...tls }, listener) : http.createServer(LIMITS, listener)
-  server.maxConnections = MAX_CONNECTIONS
-  return server
+  return tls ? https.createServer({ ...LIMITS, ...tls }, listener) : http.createServer(LIMITS, listener)
 }
 
 async function answerOf(answer: Answerer, { method, url, headers, socket }: IncomingMessage): Promise<Answer> {
@@ -85,17 +84,16 @@ export function acceptPlainHttp(server: Server, isAllowed: () => boolean): void 
   })
 }
 
-/** The open connections of each server. */
-const connections = new WeakMap<Server, Set<Socket>>()
+const connections = new WeakMap<Server, OpenConnections>()
 
 /** Resolves with the port. Without a host, it listens on all IPv4 and IPv6 addresses. */
-export async function listen(server: Server, port: number, host?: string): Promise<number> {
-  const open = new Set<Socket>()
-  connections.set(server, open)
-  server.on('connection', (socket: Socket) => {
-    open.add(socket)
-    socket.once('close', () => open.delete(socket))
-  })
+export async function listen(
+  server: Server,
+  port: number,
+  host?: string,
+  maxConnections = MAX_CONNECTIONS,
+): Promise<number> {
+  connections.set(server, new OpenConnections(server, maxConnections))
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     server.listen({ port, host }, () => {
@@ -110,7 +108,7 @@ export async function listen(server: Server, port: number, host?: string): Promi
  * Node's closeAllConnections skips connections during the TLS handshake, and the server would wait 2 minutes for each.
  */
 export function endConnections(server: Server): void {
-  for (const socket of connections.get(server) ?? []) socket.destroy()
+  connections.get(server)?.closeAll()
 }
 
 export async function close(server: Server): Promise<void> {

@@ -158,6 +158,14 @@ test('idle connections do not delay the stop', { timeout: 30_000 }, async t => {
   }
 })
 
+test('idle connections do not lock out the API server', async t => {
+  for (const http2 of [false, true]) {
+    const { server } = await open(t, { http2 })
+    for (let count = 0; count < 300; count++) await once(connect(server.port, '127.0.0.1'), 'connect')
+    assert.equal((await post(server.port, '{}')).status, 200)
+  }
+})
+
 test('HTTP/2 is offered only if it is enabled', async t => {
   for (const http2 of [false, true]) {
     const { server } = await open(t, { http2 })

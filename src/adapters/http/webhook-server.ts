@@ -62,7 +62,7 @@ export class WebhookServer implements Task {
     const { port, host, log } = this.#options
     this.#server = await this.#open()
     if (this.#pair !== undefined) this.use(this.#pair)
-    this.#port = await listen(this.#server as Server, port, host)
+    this.#port = await listen(this.#server as Server, port, host, MAX_CONNECTIONS)
     log.info({ op: 'startup', action: 'webhooks enabled', port: this.#port })
   }
 
@@ -98,7 +98,6 @@ export class WebhookServer implements Task {
     const { tls, http2 } = this.#options
     const listener = guarded((request, response) => this.#serve(request, response))
     const server = http2 ? await openHttp2(tls, listener) : https.createServer({ ...LIMITS, ...tls }, listener)
-    server.maxConnections = MAX_CONNECTIONS
     // Port scanners, probes, and API servers that do not trust the certificate yet.
     server.on('tlsClientError', () => {})
     return server

@@ -1,6 +1,5 @@
 import { type Server, Socket } from 'node:net'
 import { MessageChannel } from 'node:worker_threads'
-import { close } from '../ffi.ts'
 import { deferAccept } from '../sockets/socket-options.ts'
 import { descriptorOf } from '../sockets/tcp.ts'
 import type { HealthzSetup } from './thread.ts'
@@ -13,15 +12,9 @@ export function shareProbePort(server: Server): HealthzSetup {
   const fd = descriptorOf(server)!
   deferAccept(fd) // the thread cannot wait for a request
   const { port1, port2 } = new MessageChannel()
-  // Node applies `maxConnections` only to the connections that it has accepted itself.
-  let open = 0
-  port1.on('message', (accepted: number) => {
-    if (open >= server.maxConnections) return close(accepted)
-    open++
-    const socket = new Socket({ fd: accepted, allowHalfOpen: true })
-    socket.once('close', () => open--)
-    server.emit('connection', socket)
-  })
+  port1.on('message', (accepted: number) =>
+    server.emit('connection', new Socket({ fd: accepted, allowHalfOpen: true })),
+  )
   port1.unref()
   return { fd, port: port2 }
 }
