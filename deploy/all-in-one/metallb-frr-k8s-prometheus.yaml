@@ -3245,6 +3245,16 @@ spec:
     component: speaker
 ---
 apiVersion: scheduling.k8s.io/v1
+description: The controllers of MetalLB, which wait for room and evict no other Pod.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-controller
+preemptionPolicy: Never
+value: 1000000000
+---
+apiVersion: scheduling.k8s.io/v1
 description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
 kind: PriorityClass
 metadata:
@@ -3348,7 +3358,7 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
+      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true

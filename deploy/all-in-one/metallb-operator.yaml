@@ -3729,6 +3729,16 @@ subjects:
   namespace: metallb-system
 ---
 apiVersion: scheduling.k8s.io/v1
+description: The controllers of MetalLB, which wait for room and evict no other Pod.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-controller
+preemptionPolicy: Never
+value: 1000000000
+---
+apiVersion: scheduling.k8s.io/v1
 description: The Pods of MetalLB, which bring the traffic of load balancers to a node.
 kind: PriorityClass
 metadata:

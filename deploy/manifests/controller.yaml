@@ -53,7 +53,7 @@ spec:
         fsGroup: 65534
         runAsNonRoot: true
         runAsUser: 65534
-      priorityClassName: metallb-system-speaker
+      priorityClassName: metallb-system-controller
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

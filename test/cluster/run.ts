@@ -32,6 +32,7 @@ import { nameOf, ROWS, type Row } from './install/deploy-switch/table.ts'
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   releases: RELEASES,
   'helm-upgrade': [LAST_RELEASE],
+  'full-node': [releaseAt('9457ba49')],
   'second-day': [releaseAt('669e073f')],
   'last-address': [releaseAt('cf5a8bad')],
   'service-records': [releaseAt('6a136a20')],

@@ -30,6 +30,7 @@ const VALUES = [
 const RENAMED = new Map([
   [`${PREFIX}-prometheus`, 'prometheus-k8s'],
   [`${NAMESPACE}-${PREFIX}-speaker`, `${NAMESPACE}-speaker`],
+  [`${NAMESPACE}-${PREFIX}-controller`, `${NAMESPACE}-controller`],
   ['bgppeervalidationwebhook.metallb.io', 'bgppeersvalidationwebhook.metallb.io'],
   ['app.kubernetes.io/name=metallb,app.kubernetes.io/component=speaker', 'app=metallb,component=speaker'],
 ])

@@ -6,6 +6,7 @@ import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/
 import { POD_POLICIES } from './priority.ts'
 
 const CLASS = 'metallb-system-speaker'
+const CONTROLLER_CLASS = 'metallb-system-controller'
 const REQUEST = { requests: { cpu: '100m' } }
 const SMALL_REQUEST = { requests: { cpu: '25m' } }
 const NEITHER = [undefined, undefined]
@@ -22,7 +23,8 @@ test('new workloads get class and request, and keep them under a later quota', a
   setup.kube.put(POD_POLICIES[0]!, { metadata })
   await setup.lead()
   assert.deepEqual(settingsOf(setup), [CLASS, REQUEST])
-  for (const name of ['controller', 'return-path']) assert.deepEqual(settingsOf(setup, name), [CLASS, SMALL_REQUEST])
+  assert.deepEqual(settingsOf(setup, 'controller'), [CONTROLLER_CLASS, SMALL_REQUEST])
+  assert.deepEqual(settingsOf(setup, 'return-path'), [CLASS, SMALL_REQUEST])
   assert.deepEqual(settingsOf(setup, 'frr-k8s-daemon'), NEITHER)
 })
 
@@ -39,7 +41,7 @@ for (const type of POD_POLICIES)
     Object.assign(controller.spec.template.spec.containers[0]!, { image: 'former' })
     setup.kube.put(deployments, controller)
     await setup.lead()
-    assert.deepEqual(settingsOf(setup, 'controller'), [CLASS, SMALL_REQUEST])
+    assert.deepEqual(settingsOf(setup, 'controller'), [CONTROLLER_CLASS, SMALL_REQUEST])
   })
 
 test('with the Role of 0.1.0 the operator installs speakers without them', async () => {
@@ -66,6 +68,6 @@ for (const [speakerConfig, wanted] of OWN)
 test('controllers and node agents have their own resources', async () => {
   const [small, large] = [{ limits: { cpu: '10m' } }, { requests: { cpu: '1' } }]
   const setup = await installed({ ping: true, controllerConfig: { resources: small }, nodeAgentResources: large })
-  assert.deepEqual(settingsOf(setup, 'controller'), [CLASS, small])
+  assert.deepEqual(settingsOf(setup, 'controller'), [CONTROLLER_CLASS, small])
   assert.deepEqual(settingsOf(setup, 'return-path'), [CLASS, large])
 })

@@ -8,7 +8,9 @@ import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { ifPermitted } from './requests.ts'
 
-const CLASS = 'metallb-system-speaker'
+const SPEAKER_CLASS = 'metallb-system-speaker'
+/** It never preempts. In 0.6.0 the controllers have the class of the speakers. */
+const CONTROLLER_CLASS = 'metallb-system-controller'
 /** By the name of the workload, as with deploy/speaker-priority. */
 const CPU_REQUESTS: Readonly<Record<string, string>> = { speaker: '100m', controller: '25m', 'return-path': '25m' }
 
@@ -26,7 +28,7 @@ interface Resources {
   readonly limits?: { readonly cpu?: unknown }
 }
 
-/** The class is installed together with the permission to list the policies. */
+/** The classes are installed together with the permission to list the policies. */
 export async function hasNoPolicies(kube: KubeApi, namespace: string): Promise<boolean> {
   const lists = await Promise.all(POD_POLICIES.map(type => ifPermitted(kube.list(type, { namespace }))))
   return lists.every(policies => policies?.length === 0)
@@ -47,7 +49,7 @@ export function withPriority(
   const live = running.find(({ metadata }) => metadata.name === name)?.spec.template
   return withPods(object, pod => {
     const hasNewImage = live === undefined || mainOf(live, name)?.image !== mainOf(pod, name)?.image
-    const isPrioritized = live?.spec.priorityClassName === CLASS || (mayAdd && hasNewImage)
+    const isPrioritized = isOurClass(live?.spec.priorityClassName) || (mayAdd && hasNewImage)
     return withClassAndRequest(pod, name, ownSettingsOf(name, spec), isPrioritized ? cpu : undefined)
   })
 }
@@ -57,13 +59,16 @@ export function withPriority(
  * adds neither. A Pod of another class gets no request, with which it could stay Pending.
  */
 export function withClassAndRequest(pod: PodTemplate, main: string, own: OwnSettings, cpu?: string): PodTemplate {
-  const priorityClassName = own.priorityClassName || (cpu && CLASS)
+  const ourClass = main === 'controller' ? CONTROLLER_CLASS : SPEAKER_CLASS
+  const priorityClassName = own.priorityClassName || (cpu && ourClass)
   const { requests, limits }: Resources = own.resources ?? {}
-  const addsRequest = cpu !== undefined && priorityClassName === CLASS && (requests?.cpu ?? limits?.cpu) === undefined
+  const addsRequest = cpu !== undefined && isOurClass(priorityClassName) && (requests?.cpu ?? limits?.cpu) === undefined
   const resources = addsRequest ? { ...own.resources, requests: { ...requests, cpu } } : own.resources
   const containers = pod.spec.containers.map(one => (one.name === main ? { ...one, resources } : one))
   return { ...pod, spec: { ...pod.spec, priorityClassName, containers } }
 }
+
+const isOurClass = (name: string | undefined) => name === SPEAKER_CLASS || name === CONTROLLER_CLASS
 
 const mainOf = ({ spec }: PodTemplate, name: string) => spec.containers.find(container => container.name === name)
 

@@ -1,14 +1,20 @@
-/** Upgrades that need CPU requests on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending. */
+/**
+ * Upgrades on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending, and an update of the controllers
+ * may evict no other Pod.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, test } from 'node:test'
 import { pods } from '../../../src/api/index.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { apply, emptyCluster, kube, kubectl, NAMESPACE, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { apply, emptyCluster, kube, kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { helmOf } from '../shared/helm-switch.ts'
 
 const MANIFESTS = 'deploy/all-in-one/metallb-native-high-availability.yaml'
+/** Its controllers have the class of the speakers. */
+const RELEASE = releaseAt('9457ba49')
 const FILLER = { namespace: 'default', name: 'filler' }
 
 beforeEach(emptyCluster)
@@ -50,14 +56,26 @@ test('the manifests add the requests, and the Pod of the user makes room', async
   assert.equal(await isFillerThere(), false)
 })
 
-test('Helm adds the requests only if there is room, and later a surge of the controller gets its place', async () => {
-  async function upgrade(...values: string[]): Promise<void> {
-    const all = ['frrk8s.enabled=false', 'controller.replicas=1', 'ping.enabled=true', ...values]
-    const command = ['upgrade', '--install', 'metallb', CHART, '--reset-values']
-    await helmOf(4).succeeds(...command, ...all.map(value => `--set=${value}`))
-    await rolledOut()
-  }
-  await kubectl('create', 'namespace', NAMESPACE)
+test('an update of the manifests replaces both controllers, and the Pod of the user stays', async () => {
+  await kubectl('apply', '-f', MANIFESTS)
+  await rolledOut()
+  await fillNode()
+  await kubectl('rollout', 'restart', 'deployment/controller')
+  await rolledOut()
+  assert.equal(await isFillerThere(), true)
+})
+
+async function upgrade(...values: string[]): Promise<void> {
+  const all = ['frrk8s.enabled=false', 'controller.replicas=1', 'ping.enabled=true', ...values]
+  const command = ['upgrade', '--install', 'metallb', CHART, '--reset-values', '--create-namespace']
+  await helmOf(4).succeeds(...command, ...all.map(value => `--set=${value}`))
+  await rolledOut()
+}
+
+const maxSurge = () =>
+  kubectl('get', 'deployment/metallb-controller', '-o', 'jsonpath={.spec.strategy.rollingUpdate.maxSurge}')
+
+test('Helm adds the requests only if there is room, and a later update of one controller evicts no Pod', async () => {
   await upgrade('speaker.prioritize=false')
   await fillNode()
   await upgrade()
@@ -66,7 +84,22 @@ test('Helm adds the requests only if there is room, and later a surge of the con
 
   await kubectl('delete', 'pod/filler', '--namespace=default')
   await upgrade()
+  assert.equal(await maxSurge(), '25%', 'with room, the old controller serves until the new one is ready')
   await fillNode()
   await upgrade('controller.logLevel=debug', 'speaker.logLevel=debug')
   assert.deepEqual(await requests(), ['100m', '25m', '25m'])
+  assert.equal(await isFillerThere(), true)
+})
+
+test('Helm upgrades two controllers of 0.6.0, and the Pod of the user stays', needs(RELEASE), async () => {
+  const values = '--set=frrk8s.enabled=false,addresses={192.168.10.200/32}'
+  await helmOf(4).succeeds('install', 'metallb', `${folderOf(RELEASE)}/${CHART}`, '--create-namespace', values)
+  await rolledOut()
+  await fillNode()
+  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values)
+  await rolledOut()
+  assert.deepEqual(await requests(), ['100m', '25m', '25m'])
+  assert.equal(await isFillerThere(), true)
+  // Neither the finished Job of 0.6.0 nor the new one is in the way of this usual command.
+  await kubectl('wait', '--for=condition=ready', 'pod', '--selector=app.kubernetes.io/name=metallb')
 })

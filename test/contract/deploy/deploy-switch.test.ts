@@ -90,7 +90,7 @@ describe("upstream's installations", needsUpstream(), () => {
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     const [className, request] = ['metallb-system-speaker', { requests: { cpu: '25m' } }]
     assert.deepEqual(settingsWith(false), [
-      [className, request],
+      ['metallb-system-controller', request],
       [className, limited],
       [className, request],
     ])
@@ -109,7 +109,10 @@ describe("upstream's installations", needsUpstream(), () => {
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     }
-    const ours = Array(3).fill(['metallb-system-speaker', { requests: { cpu: '25m' } }])
+    const ours = ['controller', 'speaker', 'speaker'].map(name => [
+      `metallb-system-${name}`,
+      { requests: { cpu: '25m' } },
+    ])
     assert.deepEqual(settingsAfter('0.6.0-deploy.abc', true), Array(3).fill([undefined, undefined]))
     assert.deepEqual(settingsAfter('0.6.0-deploy.abc', false), ours)
     assert.deepEqual(settingsAfter('0.5.0-deploy.abc', true), ours)

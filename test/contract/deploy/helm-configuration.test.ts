@@ -51,3 +51,11 @@ test("helm template gives one Job, with the controller's labels", { skip }, asyn
   assert.partialDeepStrictEqual(job, { metadata, spec: { template: { metadata } } })
   assert.deepEqual(others, [])
 })
+
+test("the Job's Pod lacks the labels by which scripts wait, and its NetworkPolicy selects it", { skip }, async () => {
+  const objects = await render({ ...SMALL, addresses, networkpolicies: { enabled: true } })
+  const labels = { 'app.kubernetes.io/name': 'metallb-configure', 'app.kubernetes.io/component': 'configure' }
+  assert.deepEqual(objects.find(({ kind }) => kind === 'Job')!.spec!.template!.metadata.labels, labels)
+  const policy = objects.find(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.name === 'metallb-configure')
+  assert.partialDeepStrictEqual(policy, { spec: { podSelector: { matchLabels: labels } } })
+})

@@ -92,6 +92,15 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
     )
   })
 
+  test('the notes say that high availability is off, unless it is on', async () => {
+    const notesWith = async (values: object) =>
+      (await helm(['install', 'metallb', CHART, '--dry-run=client', '--values', '-'], { ...values })).stdout
+    assert.match(await notesWith({}), /^High availability is off.*highAvailability=true/ms)
+    const notes = await notesWith({ highAvailability: true })
+    assert.match(notes, /^MetalLB is installed/m)
+    assert.doesNotMatch(notes, /High availability is off/)
+  })
+
   test('helm template has the notes as comments, also for a value at the wrong level', async () => {
     const values = { enabled: true, controller: { loadBalancerClass: 'a' }, frr: { enable: true } }
     const { stdout, stderr } = await helm(['template', 'metallb', CHART, '--values', '-'], values)

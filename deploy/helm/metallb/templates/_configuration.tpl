@@ -77,6 +77,12 @@ spec:
   template: {{- $pod | nindent 4 }}
 {{- end }}
 
+{{/* Scripts wait until all Pods with the chart's name or instance label are ready, and a Pod that has finished never is. */}}
+{{- define "metallb.configure.selector" -}}
+app.kubernetes.io/name: {{ include "metallb.name" . | trunc 53 | trimSuffix "-" }}-configure
+app.kubernetes.io/component: configure
+{{- end }}
+
 {{/* The Pod of the Job. It runs where the controller may, with its image. */}}
 {{- define "metallb.configure.pod" -}}
 {{- $isRollback := last . }}
@@ -85,7 +91,7 @@ spec:
 {{- $controller := .Values.controller -}}
 metadata:
   labels:
-    {{- include "metallb.component.selector" $me | nindent 4 }}
+    {{- include "metallb.configure.selector" . | nindent 4 }}
     {{- with $controller.labels }}
     {{- include "metallb.texts" . | nindent 4 }}
     {{- end }}

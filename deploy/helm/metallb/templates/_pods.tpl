@@ -113,6 +113,18 @@ readinessProbe:
 {{- end }}
 
 {{/* Takes the root. */}}
+{{- define "metallb.controller.replicas" -}}
+{{- with .Values.controller }}
+{{- if kindIs "invalid" .replicas }}
+{{- $isUpstream := has "quay.io/metallb/controller" (list .image.repository (include "metallb.repository" (list $ .image))) }}
+{{- and $.Values.rbac.create (not $isUpstream) | ternary 2 1 }}
+{{- else }}
+{{- .replicas }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the root. */}}
 {{- define "metallb.hasNodeAgent" -}}
 {{- if or .Values.returnPath.enabled (include "metallb.protection" (list $ "keepConnections.enabled")) (include "metallb.protection" (list $ "avoidDeadNodes.enabled")) (.Values.ping).enabled }}true{{ end }}
 {{- end }}

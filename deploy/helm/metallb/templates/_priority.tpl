@@ -2,25 +2,33 @@
 Pods without a CPU request lose the processor first on a busy node: speakers are taken for dead, and liveness probes fail. So
 speakers, controllers and node agents get a request, and with it a PriorityClass, so that none stays Pending on a full node.
 Where Helm sees the cluster, it adds only what will still be admitted, and will evict nothing.
+
+Controllers have a class of their own, which never preempts. A Deployment creates a new Pod while the old one still has its
+room, so on a full node each update would evict another Pod. With this class the new Pod waits, and is first in line for that room.
 */}}
 
 {{/* In millicores. It is also the speaker's request if nobody has looked for room, as in the manifests. */}}
 {{- define "metallb.priority.smallRequest" }}25{{ end }}
 
+{{/* (list . "speaker") */}}
 {{- define "metallb.priority.className" -}}
-{{ .Release.Namespace }}-{{ include "metallb.component.fullname" (list . "speaker") }}
+{{ (first .).Release.Namespace }}-{{ include "metallb.component.fullname" . }}
 {{- end }}
 
 {{/*
-The decision, as JSON. For each component: `class` and `cpu` if the chart adds them, and the `obstacle` to the request. The first
-call stores it in the values, so that the notes tell of the same decision.
+The decision, as JSON. For each component: `class` and `cpu` if the chart adds them, and the `obstacle` to the request. For a single
+controller also `noSurge`. The first call stores it in the values, so that the notes tell of the same decision.
 */}}
 {{- define "metallb.priority" -}}
 {{- if not (hasKey .Values "_priority") }}
 {{- $decision := dict }}
 {{- $room := dict }}
 {{- range include "metallb.priority.workloads" . | fromYamlArray }}
-{{- $_ := set $decision .component (include "metallb.priority.decide" (list $ . $room) | fromJson) }}
+{{- $added := include "metallb.priority.decide" (list $ . $room) | fromJson }}
+{{- if and .surges $added.class }}
+{{- $_ := set $added "noSurge" (include "metallb.priority.noSurge" (list $ . $room $added)) }}
+{{- end }}
+{{- $_ := set $decision .component $added }}
 {{- end }}
 {{- $_ := set .Values "_priority" (toJson $decision) }}
 {{- end }}
@@ -49,6 +57,7 @@ priorityClassName: {{ . }}
 {{- if .Values.speaker.enabled }}
 - component: speaker
   kind: DaemonSet
+  class: speaker
   millicores: 100
   podsOnNode: 1
   own: {{ pick .Values.speaker "priorityClassName" "resources" | toJson }}
@@ -56,6 +65,7 @@ priorityClassName: {{ . }}
 {{- if include "metallb.hasNodeAgent" . }}
 - component: return-path
   kind: DaemonSet
+  class: speaker
   millicores: {{ $small }}
   podsOnNode: 1
   own: {{ dict "priorityClassName" .Values.speaker.priorityClassName "resources" .Values.returnPath.resources | toJson }}
@@ -63,6 +73,8 @@ priorityClassName: {{ . }}
 {{- if .Values.controller.enabled }}
 - component: controller
   kind: Deployment
+  class: controller
+  surges: {{ eq (include "metallb.controller.replicas" .) "1" }}
   millicores: {{ $small }}
   podsOnNode: 2
   own: {{ pick .Values.controller "priorityClassName" "resources" | toJson }}
@@ -76,7 +88,7 @@ priorityClassName: {{ . }}
 {{- $smallRequest := print (include "metallb.priority.smallRequest" .) "m" }}
 {{- $added := dict }}
 {{- if not $workload.own.priorityClassName }}
-{{- $_ := set $added "class" (include "metallb.priority.className" $root) }}
+{{- $_ := set $added "class" (include "metallb.priority.className" (list $root $workload.class)) }}
 {{- end }}
 {{- if not (contains `"cpu"` (toJson $workload.own.resources)) }}
 {{- $_ := set $added "cpu" (print $workload.millicores "m") }}
@@ -89,7 +101,9 @@ priorityClassName: {{ . }}
 {{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" $workload.kind $root.Release.Namespace $name) }}
 {{- $resources := dig "resources" dict ($pod.containers | default (list dict) | first) }}
 {{- $request := dig "requests" "cpu" "" $resources }}
-{{- $hasClass := and $added.class (eq $added.class (get $pod "priorityClassName")) }}
+{{- /* In 0.6.0 the controllers have the class of the speakers. */}}
+{{- $ourClasses := list $added.class (include "metallb.priority.className" (list $root "speaker")) }}
+{{- $hasClass := and $added.class (has (get $pod "priorityClassName") $ourClasses) }}
 {{- $obstacle := "" }}
 {{- if not $hasClass }}
 {{- $obstacle = include "metallb.priority.classObstacle" (list $root $workload.own $pod) }}
@@ -109,6 +123,24 @@ priorityClassName: {{ . }}
 {{- end }}
 {{- end }}
 {{- toJson $added }}
+{{- end }}
+
+{{/*
+(list . $workload $room $added). Not empty if a new Pod may find no room beside the old one, so that the old one must go first.
+Only CPU requests are counted, and only where the chart may look at the cluster.
+*/}}
+{{- define "metallb.priority.noSurge" -}}
+{{- $root := first . }}
+{{- $workload := index . 1 }}
+{{- if $workload.own.resources -}}
+true
+{{- else if (last .).cpu }}
+{{- $mayLook := and $root.Values.rbac.create (not (kindIs "bool" $root.Values.speaker.prioritize)) }}
+{{- $onePod := dict "millicores" $workload.millicores "podsOnNode" 1 }}
+{{- if or (not $mayLook) (not (lookup "v1" "Namespace" "" "kube-system")) (include "metallb.priority.takeRoom" (list $onePod (index . 2))) -}}
+true
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* (list . $own $runningPodSpec). Only with our class is a Pod with a request sure to get its place on a node that has filled up. */}}

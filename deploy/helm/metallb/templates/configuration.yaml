@@ -67,7 +67,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "metallb.component.selector" $me | nindent 6 }}
+    matchLabels: {{- include "metallb.configure.selector" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
   egress:
     - ports:

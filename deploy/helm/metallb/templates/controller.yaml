@@ -3,11 +3,8 @@
 {{- with .Values.controller }}
 {{- $webhookMode := .webhookMode | default "enabled" }}
 {{- $strategy := .strategy | default (dict "type" "RollingUpdate") }}
-{{- $replicas := .replicas }}
-{{- if kindIs "invalid" $replicas }}
-{{- $isUpstream := has "quay.io/metallb/controller" (list .image.repository (include "metallb.repository" (list $ .image))) }}
-{{- $replicas = and $.Values.rbac.create (not $isUpstream) | ternary 2 1 }}
-{{- end }}
+{{- $replicas := include "metallb.controller.replicas" $ }}
+{{- $noSurge := or (gt (int $replicas) 1) (dig "controller" "noSurge" "" (include "metallb.priority" $ | fromJson)) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -27,8 +24,8 @@ spec:
   {{- end }}
   strategy:
     {{- toYaml $strategy | nindent 4 }}
-    {{- if and (gt (int $replicas) 1) (eq (toString $strategy.type) "RollingUpdate") (not $strategy.rollingUpdate) }}
-    # An old Pod goes before a new one comes: the new one then finds a node without a controller.
+    {{- if and $noSurge (eq (toString $strategy.type) "RollingUpdate") (not $strategy.rollingUpdate) }}
+    # An old Pod goes before a new one comes: the new one then finds a node without a controller, and room on a full one.
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
     {{- end }}
   selector:
