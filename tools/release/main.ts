@@ -18,7 +18,7 @@ import {
   removeRelease,
   SIGNATURE,
   writeChecksums,
-  writeKrewPlugin,
+  writeImageArchive,
   writePrograms,
 } from './files.ts'
 import { type Options, parseOptions, USAGE } from './options.ts'
@@ -42,15 +42,15 @@ async function release(options: Options, work: string): Promise<void> {
   const images = await step(`building images for ${architectures.join(' and ')}`, () =>
     writeImages(layout, architectures),
   )
+  // Before the chart joins the layout: no container runtime imports a chart.
+  await step('packing the images', () => writeImageArchive(files, version, layout))
   await step('writing chart and manifests', async () => {
     writeAllInOne(files, { registry: options.registry, version })
     const chart = await packChart(join(work, 'metallb'), images.layout, options.registry)
     copyFileSync(chart, join(files, `metallb-chart-${version}.tgz`))
   })
-  await step('packing metallbctl', async () => {
-    await writePrograms(files)
-    await writeKrewPlugin(files, version, options.url ?? pathToFileURL(out).href)
-  })
+  const build = { version, commit: images.commit, registry: options.registry }
+  await step('packing metallbctl', () => writePrograms(files, options.url ?? pathToFileURL(out).href, build))
   const { digests } = images.layout
   const pinned = [...digests].map(([name, digest]) => `${registry.reference(name)}@${digest}`)
   await step('writing SBOMs and checksums', async () => {
@@ -81,18 +81,29 @@ async function packChart(folder: string, layout: ImageLayout, registry: string):
 }
 
 function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Images): string {
-  const near = relative(USER_FOLDER, out) || '.'
-  const folder = near.startsWith('..') ? out : near
-  const file = `${url ?? folder}/metallb-native.yaml`
-  const helm = `helm upgrade --install metallb oci://${registry}/${CHART} --version ${version}`
+  const near = relative(USER_FOLDER, out)
+  // npm takes a path such as out/file.tgz for a repository on GitHub, unless it begins with a dot.
+  const folder = near.startsWith('..') ? out : `./${near}`.replace(/\/$/, '')
+  const fileNamed = (name: string) => quoted(`${url ?? folder}/${name}`)
   const upload = url ? `\nPut them at ${url}.` : ''
+  const helm = [
+    `helm upgrade --install metallb oci://${registry}/${CHART} --version ${version}`,
+    ...(isPlainHttp ? ['--plain-http'] : []),
+    '--namespace metallb-system --create-namespace',
+    // With --set alone, an upgrade would drop the user's values.
+    '--reset-then-reuse-values --set highAvailability=true,frrk8s.enabled=false',
+  ]
   return `
 Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${folder}.${upload}
-To install or upgrade with Helm:
-  ${helm} --namespace metallb-system --create-namespace${isPlainHttp ? ' --plain-http' : ''}
-With kubectl:
-  kubectl apply -f ${/^[\w@%+=:,./-]+$/.test(file) ? file : JSON.stringify(file)}`
+To install it with high availability, with free addresses of your network for RANGE (an upgrade needs none):
+  npm install --global ${fileNamed(`metallb-${version}.tgz`)}
+  metallbctl install --addresses RANGE
+Each of these lines installs or upgrades the same, without a pool. Do not run them where FRR or frr-k8s is in use:
+  ${helm.join(' ')}
+  kubectl apply -f ${fileNamed('metallb-native-high-availability.yaml')}`
 }
+
+const quoted = (word: string) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word))
 
 async function main(args: string[]): Promise<number> {
   if (args.includes('--help')) {
