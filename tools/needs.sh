@@ -25,7 +25,6 @@ install_for_faults() {
 
 install_for_long() {
   install_for_cluster
-  install_oldest_node
   install_release_tools
   install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
@@ -47,6 +46,7 @@ install_for_cluster() {
   as_root || stop "these tests start containers and network namespaces: run them as root"
   install_kubernetes
   install_helm_3
+  install_oldest_node
   install_for_lab
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"

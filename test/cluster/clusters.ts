@@ -47,6 +47,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['deploy-kubeconfig', 'deploy-registry'],
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
+  { name: 'package', nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['release-package'] },
   switchCluster('deploy-switch'),
   switchCluster('switch-charts'),
   switchCluster('switch-manifests'),

@@ -21,7 +21,14 @@ import {
   upstreamArchive,
 } from '../framework/kubernetes/setup/images.ts'
 import { publishReleases } from '../framework/kubernetes/setup/published.ts'
-import { LAST_RELEASE, RELEASES, type Release, releaseAt } from '../framework/kubernetes/setup/releases.ts'
+import {
+  cloneRelease,
+  LAST_RELEASE,
+  LAST_WITHOUT_INSTALL,
+  RELEASES,
+  type Release,
+  releaseAt,
+} from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
 import { needsUpstream } from '../framework/upstream-files.ts'
@@ -95,6 +102,11 @@ function candidates(): readonly TestCluster[] {
 /** Returns the archives that the nodes import. */
 async function buildImages({ name, images, scenarios, rows = [] }: TestCluster): Promise<string[]> {
   console.log(`metallb: building the images for the cluster '${name}'`)
+  if (scenarios.includes('release-package')) {
+    await publishReleases(1)
+    await cloneRelease(LAST_WITHOUT_INSTALL)
+    return [await busyboxArchive()]
+  }
   const archives = [await metallbArchive(scenarios.flatMap(scenario => RELEASES_OF[scenario] ?? []))]
   if (images === 'none') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.
@@ -103,7 +115,7 @@ async function buildImages({ name, images, scenarios, rows = [] }: TestCluster):
   }
   if (images === 'frr') archives.push(await frrArchive())
   if (images === 'upstream' && !needsUpstream().skip) archives.push(await upstreamArchive())
-  if (scenarios.includes('registry')) await publishReleases()
+  if (scenarios.includes('registry')) await publishReleases(2)
   return archives
 }
 

@@ -18,15 +18,21 @@ import {
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { metallbResource } from '../../framework/kubernetes/installation.ts'
-import { CLONE, type PublishedRelease, readPublished, STORAGE } from '../../framework/kubernetes/setup/published.ts'
+import {
+  CLONE,
+  type PublishedRelease,
+  printedLine,
+  readPublished,
+  STORAGE,
+} from '../../framework/kubernetes/setup/published.ts'
 import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
 import { Load } from '../../framework/traffic/load.ts'
 
-const { port, first, second } = readPublished()
+const { port, releases } = readPublished()
+const [first, second] = [releases[0]!, releases[1]!]
 
-async function runPrintedLine({ output }: PublishedRelease, program: string): Promise<void> {
-  const [line] = output.match(new RegExp(`^  ${program} .*`, 'm'))!
-  await shell(`cd '${CLONE}'; ${line}`)
+async function runPrintedLine(release: PublishedRelease, program: string): Promise<void> {
+  await shell(`cd '${CLONE}'; ${printedLine(release, program)}`)
 }
 
 async function applyOperator({ folder }: PublishedRelease): Promise<void> {

@@ -49,9 +49,22 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
     rmSync(dir, { recursive: true })
   })
 
-  test('it shows its steps, and ends with the line that installs', () => {
+  test('it shows its steps, and ends with the lines that install it with high availability', () => {
     assert.match(made.stdout, /^building images for amd64 and arm64 … \d+ s$/m)
-    assert.equal(made.stdout.trimEnd().split('\n').at(-1), `  kubectl apply -f ${URL}/metallb-native.yaml`)
+    const [npm, metallbctl, helm = '', kubectl] = made.stdout.match(/(?<=^ {2})\w.*/gm)?.slice(-4) ?? []
+    assert.equal(npm, `npm install --global ${URL}/metallb-${version}.tgz`)
+    assert.equal(metallbctl, 'metallbctl install --addresses RANGE')
+    assert.match(helm, /^helm upgrade --install .* --reset-then-reuse-values --set highAvailability=true,frrk8s/)
+    assert.equal(kubectl, `kubectl apply -f ${URL}/metallb-native-high-availability.yaml`)
+  })
+
+  test('the archive has the images of the registry, and no chart', async () => {
+    const archive = `metallb-images-${version}.tar`
+    for (const name of ['controller', 'speaker']) {
+      const digest = await shell(`skopeo inspect --raw oci-archive:${archive}:${name} | sha256sum | cut -c-64`)
+      assert.ok(read('digests.txt').includes(`/${name}:${version}@sha256:${digest}`), name)
+    }
+    assert.doesNotMatch(await shell(`tar -xOf ${archive} index.json`), /charts/)
   })
 
   test('the checksums cover each of its files, and other files of the folder stay', async () => {

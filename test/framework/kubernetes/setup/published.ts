@@ -1,4 +1,4 @@
-/** Makes two releases as their guide says. That needs npm and apt, so it cannot happen inside a cluster's network. */
+/** Makes releases as their guide says. That needs npm and apt, so it cannot happen inside a cluster's network. */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { must } from '../../../../src/lab/index.ts'
@@ -29,21 +29,28 @@ export interface PublishedRelease {
 export interface Published {
   /** The names of the images have this port, on the loopback address. */
   readonly port: number
-  readonly first: PublishedRelease
-  readonly second: PublishedRelease
+  /** The first has the version of this checkout. */
+  readonly releases: readonly PublishedRelease[]
 }
 
 export const readPublished = (): Published => JSON.parse(readFileSync(RECORD, 'utf8'))
 
-export async function publishReleases(): Promise<void> {
+/** The command for this program that the release has printed. Its paths count from the clone. */
+export function printedLine({ output }: PublishedRelease, program: string): string {
+  return output.match(new RegExp(`(?<=^  )${program} .*`, 'm'))![0]
+}
+
+export async function publishReleases(count: number): Promise<void> {
   rmSync(DIR, { recursive: true, force: true })
   await cloneWorkingTree()
   const registry = await startRegistry(STORAGE)
   try {
-    const first = await release(registry.host)
-    await inClone('npm version patch')
-    const second = await release(registry.host)
-    const published: Published = { port: Number(registry.host.split(':')[1]), first, second }
+    const releases = [await release(registry.host)]
+    while (releases.length < count) {
+      await inClone('npm version patch')
+      releases.push(await release(registry.host))
+    }
+    const published: Published = { port: Number(registry.host.split(':')[1]), releases }
     writeFileSync(RECORD, JSON.stringify(published))
   } finally {
     await registry.stop()

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { must } from '../../../../src/lab/index.ts'
+import { OWN_ARCHITECTURE } from '../../../../tools/image/layers.ts'
 import { VERSION } from '../../../../tools/manifests/version.ts'
 
 export interface Release {
@@ -27,6 +28,9 @@ export const RELEASES: readonly Release[] = [
 
 /** The newest one whose images have another tag than those of this checkout. */
 export const LAST_RELEASE: Release = RELEASES.findLast(({ version }) => version !== VERSION)!
+
+/** Its installer is `npm run deploy`, which needs a clone. */
+export const LAST_WITHOUT_INSTALL: Release = releaseAt('9457ba49')
 
 /** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
 export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
@@ -72,4 +76,21 @@ export async function buildRelease(release: Release): Promise<string | undefined
   for (const path of PRODUCTS) cpSync(join(unfinished, path), join(unfinished, 'image', path), { recursive: true })
   renameSync(unfinished, folder)
   return join(folder, 'image')
+}
+
+/** The folder that `cloneRelease` fills. */
+export function cloneOf(release: Release): string {
+  return `${folderOf(release)}.clone`
+}
+
+/** Clones the release and builds its images, because its `npm run deploy` cannot download in a cluster's network. */
+export async function cloneRelease(release: Release): Promise<void> {
+  const clone = cloneOf(release)
+  if (!isInClone(release) || existsSync(join(clone, 'build/images/index.json'))) return
+  rmSync(clone, { recursive: true, force: true })
+  await must(['git', 'clone', '--quiet', '--no-checkout', '.', clone])
+  const inClone = (...argv: string[]) => must(['env', `--chdir=${clone}`, ...argv], { timeoutMs: 900_000 })
+  await inClone('git', 'sparse-checkout', 'set', '--no-cone', ...[...SOURCES, 'bin'].map(path => `/${path}`))
+  await inClone('git', 'checkout', '--quiet', release.commit)
+  await inClone('npm', 'run', 'image', '--', `--arch=${OWN_ARCHITECTURE}`)
 }

@@ -1,0 +1,118 @@
+/** What `npm run release` has made and printed, used by somebody who has no checkout. */
+import assert from 'node:assert/strict'
+import { cpSync } from 'node:fs'
+import { delimiter, dirname, join, relative, resolve } from 'node:path'
+import { after, before, describe, test } from 'node:test'
+import { daemonSets, deployments, pods } from '../../../src/api/index.ts'
+import { inside, must, SERVICE_RANGE } from '../../../src/lab/index.ts'
+import {
+  addressesOf,
+  apply,
+  dir,
+  emptyCluster,
+  kube,
+  kubectl,
+  NAMESPACE as namespace,
+  plan,
+  reach,
+  rolledOut,
+  shell,
+} from '../../framework/kubernetes/cluster.ts'
+import { CLONE, printedLine, readPublished, STORAGE } from '../../framework/kubernetes/setup/published.ts'
+import { cloneOf, LAST_WITHOUT_INSTALL, needs } from '../../framework/kubernetes/setup/releases.ts'
+import { KUBERNETES, OLDEST_NODE } from '../../framework/programs.ts'
+import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
+import { Load } from '../../framework/traffic/load.ts'
+import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
+import { prepareNodes } from './deploy-command.ts'
+
+const { port, releases } = readPublished()
+const release = releases[0]!
+const REGISTRY = `127.0.0.1:${port}/lb`
+const HOME = join(dir, 'user')
+/** The printed lines name the files by this path. */
+const FILES = relative(CLONE, release.folder)
+
+/** Runs a command as the user: with the oldest Node.js, and with an empty folder in place of the checkout. */
+async function asUser(command: string): Promise<void> {
+  const env = {
+    PATH: [join(HOME, 'bin'), dirname(OLDEST_NODE), KUBERNETES, process.env.PATH].join(delimiter),
+    npm_config_prefix: HOME,
+    npm_config_offline: 'true',
+  }
+  const script = `cd "$1"; mount -t tmpfs none "$0"; ${command}`
+  const output = await must(['unshare', '--mount', 'sh', '-ec', script, resolve(), HOME], { env, timeoutMs: 900_000 })
+  console.log(`$ ${command}\n${output}`)
+}
+
+/** The containers of all workloads, each as its image and its arguments, by their names. */
+async function containers(): Promise<Record<string, string[]>> {
+  const workloads = [...(await kube.list(deployments, { namespace })), ...(await kube.list(daemonSets, { namespace }))]
+  const all = workloads.flatMap(({ spec }) => spec.template.spec.containers)
+  return Object.fromEntries(all.map(({ name, image, args = [] }) => [name, [image!, ...args.toSorted()]]))
+}
+
+/** Two controllers, and on each node a speaker and a node agent, are ready and have their images from there. */
+async function assertRunsFrom(registry: string): Promise<void> {
+  await rolledOut()
+  const selector = 'app.kubernetes.io/name=metallb'
+  await kubectl('wait', '--for=condition=ready', 'pod', `--selector=${selector}`)
+  const running = await kube.list(pods, { namespace, labelSelector: selector })
+  const registries = running.map(({ spec }) => dirname(spec!.containers![0]!.image!))
+  assert.deepEqual(registries, Array(2 + 2 * plan.nodes.length).fill(registry))
+}
+
+async function assertServiceAnswers(): Promise<void> {
+  await apply(webServers('web') + serviceYaml('web', 'web'))
+  await reach((await addressesOf('web'))[0]!)
+}
+
+before(async () => {
+  await prepareNodes()
+  cpSync(release.folder, join(HOME, FILES), { recursive: true })
+  await asUser(printedLine(release, 'npm'))
+})
+
+test('metallbctl installs from the archive, while no registry runs', async () => {
+  const archive = `${FILES}/metallb-images-${release.version}.tar`
+  await asUser(`metallbctl install --addresses ${SERVICE_RANGE} --images ${archive} --yes`)
+  await assertRunsFrom('metallb.invalid')
+  await assertServiceAnswers()
+})
+
+describe('with the registry of the release', () => {
+  const registries: TestRegistry[] = []
+
+  // containerd pulls without TLS only from a loopback address. So each host has a registry, all with the same contents.
+  before(async () => {
+    for (const { netns } of [plan.client, ...plan.nodes])
+      registries.push(await startRegistry(STORAGE, port, inside(netns)))
+  })
+  after(() => Promise.all(registries.map(registry => registry.stop())))
+
+  test('the printed line for metallbctl installs, and those for Helm and kubectl install the same', async () => {
+    await emptyCluster()
+    await asUser(`${printedLine(release, 'metallbctl').replace('RANGE', SERVICE_RANGE)} --yes`)
+    await assertRunsFrom(REGISTRY)
+    await assertServiceAnswers()
+    const installed = await containers()
+
+    for (const program of ['helm', 'kubectl']) {
+      await emptyCluster()
+      await asUser(printedLine(release, program))
+      await rolledOut()
+      assert.deepEqual(await containers(), installed, program)
+    }
+  })
+
+  test('metallbctl upgrades what npm run deploy of 0.6.0 has installed', needs(LAST_WITHOUT_INSTALL), async () => {
+    await emptyCluster()
+    await shell(`cd '${cloneOf(LAST_WITHOUT_INSTALL)}'; npm run deploy -- --addresses 192.168.10.199 --yes`)
+    const load = await Load.start()
+    await load.isUndisturbedBy(async () => {
+      await asUser('metallbctl install --yes')
+      await assertRunsFrom(REGISTRY)
+    })
+    assert.match(await kubectl('get', 'ipaddresspool/default'), /192.168.10.199/)
+  })
+})
