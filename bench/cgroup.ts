@@ -4,6 +4,8 @@ const IS_V2 = existsSync('/sys/fs/cgroup/cgroup.controllers')
 const ROOT = IS_V2 ? '/sys/fs/cgroup' : '/sys/fs/cgroup/cpu'
 /** The default of Linux and of kubelet. */
 const PERIOD_US = 100_000
+/** Linux accepts no smaller quota, so a limit below 10m needs a longer period. */
+const MIN_QUOTA_US = 1000
 
 /** Gives processes the CPU settings of a container. */
 export class Cgroup {
@@ -22,7 +24,13 @@ export class Cgroup {
   }
 
   limit(millicores: number): void {
-    this.#write(IS_V2 ? 'cpu.max' : 'cpu.cfs_quota_us', (PERIOD_US * millicores) / 1000)
+    const quotaUs = Math.max(MIN_QUOTA_US, (PERIOD_US * millicores) / 1000)
+    const periodUs = Math.round((quotaUs * 1000) / millicores)
+    if (IS_V2) this.#write('cpu.max', `${quotaUs} ${periodUs}`)
+    else {
+      this.#write('cpu.cfs_period_us', periodUs)
+      this.#write('cpu.cfs_quota_us', quotaUs)
+    }
   }
 
   /** With kubelet's formulas. */

@@ -17,6 +17,9 @@ const HOLD_TIME = '9s'
 const SAMPLE_MS = 500
 /** Each new Service makes the speakers send requests to the API server. */
 const NEW_SERVICE_MS = 10_000
+/** Each case has new speakers, because they need more CPU time for code that runs for the first time. */
+const AGE_MS = 25_000
+const GRACE_MS = 5000
 /** 6443, as /proc/net/tcp writes it. */
 const API_PORT = ':192B'
 
@@ -30,10 +33,10 @@ let serviceCount = CLUSTER_OPTIONS.services
 
 const rows = [['case', 'speaker', 'sessions lost', 'new connections to the API server', 'CPU, ms']]
 for (const shortage of options.shortages) {
-  await waitFor(async () => (await sessionsUp()).every(Boolean), 'all sessions', 120_000)
-  await cluster.settle()
+  await startSpeakers()
   const pids = speakers.map(name => cluster.processes.pid(name)!)
   const figures = await during(shortage, pids, () => measure(pids))
+  await cluster.processes.stop(({ name }) => speakers.includes(name), GRACE_MS)
   const name = `${shortage.kind} ${shortage.millicores}m`
   rows.push(...figures.map((cells, index) => [name, titles[index]!, ...cells.map(String)]))
 }
@@ -47,10 +50,15 @@ async function start(): Promise<Cluster> {
   const body = { spec: { holdTime: HOLD_TIME } }
   await cluster.kube.patch(bgpPeers, { namespace: NAMESPACE, name: 'router' }, { type: 'merge', body })
   await cluster.startController()
+  return cluster
+}
+
+async function startSpeakers(): Promise<void> {
   const programs = [join(UPSTREAM, 'speaker'), undefined, options.otherProgram]
   for (const [index, program] of programs.entries())
-    await cluster.startSpeaker(cluster.plan.nodes[index]!, program === undefined ? undefined : [program])
-  return cluster
+    await cluster.startSpeaker(plan.nodes[index]!, program === undefined ? undefined : [program])
+  await sleep(AGE_MS)
+  await waitFor(async () => (await sessionsUp()).every(Boolean), 'all sessions', 120_000)
 }
 
 /** The figures of each speaker. */
