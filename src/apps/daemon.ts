@@ -24,7 +24,7 @@ import {
 import { JsonLogger, parseLogLevel } from '../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.ts'
 import { systemClock as clock } from '../adapters/system/clock.ts'
-import { dropLoadedCodeAfterStart, setMemoryFlags } from '../adapters/system/memory.ts'
+import { setMemoryFlags } from '../adapters/system/memory.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
 import { hasRouteTo } from '../adapters/system/udp.ts'
 import { CONTACT_PATH, PROCESS_METRICS, type Task } from '../ports/index.ts'
@@ -172,7 +172,6 @@ async function run<S extends FlagSpecs>(
   log.info({ op: 'Run', msg: 'Starting Manager' })
   await startAll(tasks, log)
   if (daemon.startsThread) setMemoryFlags()
-  dropLoadedCodeAfterStart()
   await whenAborted(ending)
   await stopAll([probes, ...tasks], log)
 }

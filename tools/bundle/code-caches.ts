@@ -3,8 +3,8 @@ import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { START_FLAGS } from '../../src/adapters/system/node-flags.ts'
 
-/** The layer 2 thread would gain nothing: it drops its code as soon as it is loaded. */
-const CACHED = ['controller', 'speaker', 'return-path']
+/** A cache also keeps the code of functions that never run in memory, so the node agent and the threads have none. */
+const CACHED = ['controller', 'speaker']
 
 /** Node has no way to give a file its cache. So each bundle gets another name, and a line in its place loads it. */
 export function loadThroughCaches(folder: string): void {

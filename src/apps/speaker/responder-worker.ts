@@ -4,10 +4,7 @@ import { type HealthzSetup, WithHealthz } from '../../adapters/linux/healthz/thr
 import type { HeartbeatSetup } from '../../adapters/linux/heartbeat/messages.ts'
 import { HeartbeatThread } from '../../adapters/linux/heartbeat/thread.ts'
 import { runLayer2Worker } from '../../adapters/linux/layer2/worker.ts'
-import { dropLoadedCode } from '../../adapters/system/memory.ts'
 
-// Later, the collection would delay ARP replies and heartbeats.
-dropLoadedCode()
 runLayer2Worker(data => {
   if (data === undefined) return undefined
   const { healthz, ...setup } = data as HeartbeatSetup & { readonly healthz?: HealthzSetup }
