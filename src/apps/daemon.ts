@@ -19,7 +19,6 @@ import {
   KubeClient,
   KubeEventRecorder,
   loadAccess,
-  type OwnPod,
 } from '../adapters/kube/index.ts'
 import { JsonLogger, parseLogLevel } from '../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.ts'
@@ -67,7 +66,7 @@ export interface Platform<F> {
   readonly recorder: KubeEventRecorder
   /** The MetalLB namespace. */
   readonly namespace: string
-  readonly pod: OwnPod
+  readonly pod: FoundPod
   /** It listens already, and stops after all tasks. */
   readonly probes: ProbeServer
   /** For every port with TLS. */
@@ -254,7 +253,7 @@ async function ownPod(query: OwnPodQuery): Promise<FoundPod> {
 }
 
 function metricsServer(
-  { kube, log, metrics, tls, namespace, pod }: Platform<unknown> & { readonly pod: FoundPod },
+  { kube, log, metrics, tls, namespace, pod }: Platform<unknown>,
   common: CommonFlags,
   { routes, serves, plainMetricsHost = '' }: Composition,
 ): Task[] {

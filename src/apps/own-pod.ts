@@ -1,5 +1,5 @@
 /**
- * Identifies the Pod of this process, and decides whether it was written for plain metrics.
+ * Identifies the Pod of this process, and recognizes those that were written for upstream.
  *
  * Before 0.16, upstream served its metrics without TLS and without a token. The probes, monitors and proxies of those
  * releases can read them in no other way. In every other Pod, and outside a Pod, metrics need TLS and a token.
@@ -20,6 +20,8 @@ export interface OwnPodQuery {
 
 export interface FoundPod extends OwnPod {
   readonly hasPlainMetrics: boolean
+  /** Our charts and manifests name this port wherever a speaker sends heartbeats, and upstream's never do. */
+  readonly lacksHeartbeatPort: boolean
 }
 
 /** What upstream called the ports of its metrics before 0.16. Since then, their names end in `https`, as ours do. */
@@ -33,17 +35,21 @@ export async function findOwnPod(query: OwnPodQuery): Promise<FoundPod> {
     return describe(await contact.retry(kube => kube.get(pods, { namespace, name })), running, port)
   const pod = await readIfPermitted(query, running.name)
   // Since 0.16, every Pod tells the daemon its name, and every Role lets the daemon read that Pod.
-  return pod === undefined ? { ...running, hasPlainMetrics: true } : describe(pod, running, port)
+  return pod === undefined
+    ? { ...running, hasPlainMetrics: true, lacksHeartbeatPort: true }
+    : describe(pod, running, port)
 }
 
 function describe(pod: PodResource, running: OwnPod | undefined, port: number): FoundPod {
   const uid = pod.metadata.uid ?? ''
+  // A process outside of any Pod can name one too.
+  const runsInIt = uid === running?.uid
   return {
     name: pod.metadata.name,
     uid,
     account: pod.spec?.serviceAccountName ?? 'default',
-    // A process outside of any Pod can name one too.
-    hasPlainMetrics: uid === running?.uid && declaresPlainMetrics(pod, port),
+    hasPlainMetrics: runsInIt && declaresPlainMetrics(pod, port),
+    lacksHeartbeatPort: runsInIt && !declaresHeartbeats(pod.spec?.containers ?? []),
   }
 }
 
@@ -58,6 +64,10 @@ async function readIfPermitted({ contact, namespace }: OwnPodQuery, name: string
       throw error
     }),
   )
+}
+
+export function declaresHeartbeats(containers: readonly { ports?: readonly { name?: string }[] }[]): boolean {
+  return containers.some(({ ports = [] }) => ports.some(({ name }) => name === 'heartbeat'))
 }
 
 /**

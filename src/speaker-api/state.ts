@@ -172,6 +172,8 @@ const learned = fields({
     message: text,
   }),
   blockedChecks: z.optional(z.array(blockedCheck)),
+  /** The detection time that the speaker has chosen itself, because its Pod was written for upstream. */
+  chosenDetectionMs: z.optional(count),
 })
 export type Learned = TypeOf<typeof learned>
 

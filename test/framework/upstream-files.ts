@@ -43,6 +43,11 @@ export function readUpstream(file: ReleaseFile, version = newestUpstream()): str
   return text.replace(/(quay\.io\/metallb\/(?:controller|speaker)):v[\d.]+/g, `$1:v${version}`)
 }
 
+/** Replaces only the images in a file of upstream. */
+export function withOurImages(text: string): string {
+  return text.replaceAll(/image: \S+\/(controller|speaker):\S+/g, 'image: metallb-ts/$1:upstream')
+}
+
 function nearestRelease(version: string): string {
   const minorOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
   const patchOf = (name: string): number => Number(name.split('.')[2])

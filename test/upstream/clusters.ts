@@ -1,7 +1,7 @@
 /** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 import type { EventName } from './events.ts'
-import { FLOW_SERVICES, INGRESS_SERVICES, type Service } from './results.ts'
+import { FLOW_SERVICES, INGRESS_SERVICES, type Installation, type Service } from './results.ts'
 
 export interface ComparedCluster extends ClusterOptions {
   /** The heading of its table. */
@@ -12,6 +12,8 @@ export interface ComparedCluster extends ClusterOptions {
   readonly hasIngress?: boolean
   /** Between nodes, only the ports that upstream needs are open. */
   readonly hasFirewall?: boolean
+  /** `default` is upstream's manifest with our images. */
+  readonly replacesOnlyImages?: boolean
   /** Default: layer 2 and BGP with each policy, on the node that the event hits. */
   readonly services?: readonly Service[]
   readonly events: readonly EventName[]
@@ -83,6 +85,14 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     events: ['speaker-stall', 'hang', 'link-loss'],
   },
   {
+    name: 'only-images',
+    title: "Three nodes, where ours without high availability runs in upstream's Pods",
+    nodes: 3,
+    proxy: 'nftables',
+    replacesOnlyImages: true,
+    events: ['link-flap'],
+  },
+  {
     name: 'one-node',
     title: 'One node',
     nodes: 1,
@@ -90,3 +100,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     events: ['rollout-new-clients', 'power-loss-all', 'router-reboot'],
   },
 ]
+
+export function runsInUpstreamsPods(cluster: string, installation: Installation): boolean {
+  return installation === 'default' && COMPARED_CLUSTERS.some(one => one.name === cluster && one.replacesOnlyImages)
+}

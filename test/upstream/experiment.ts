@@ -46,9 +46,9 @@ export class Experiment {
     this.#installations = [...new Set(services.map(({ installation }) => installation))]
   }
 
-  async start(): Promise<void> {
+  async start({ replacesOnlyImages = false }): Promise<void> {
     await this.#router.start()
-    await install(this.#installations)
+    await install(this.#installations, replacesOnlyImages)
     await this.#placeServicesOn(this.#node)
   }
 

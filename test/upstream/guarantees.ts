@@ -1,6 +1,6 @@
 /** Holds ours to test/framework/guarantees/bounds.md, however long upstream takes. */
 import { boundMs } from '../framework/guarantees/bounds.ts'
-import { COMPARED_CLUSTERS } from './clusters.ts'
+import { COMPARED_CLUSTERS, runsInUpstreamsPods } from './clusters.ts'
 import type { EventName } from './events.ts'
 import {
   backendPolicyOf,
@@ -54,6 +54,7 @@ export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measur
   if (ours.installation === 'upstream' || bound === 'none') return []
   const { nodes, hasFirewall } = COMPARED_CLUSTERS.find(({ name }) => name === result.cluster)!
   if (hasFirewall) return exceeded('served', ours) // the other guarantees need open ports
+  if (runsInUpstreamsPods(result.cluster, ours.installation)) return exceeded('served', ours) // a longer detection time
   if (phase.name === 'return') return [...exceeded('served', ours), ...failsBack(ours)]
   if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
   if (ours.protocol === 'bgp') return exceeded('served', ours)

@@ -32,7 +32,7 @@ try {
   if (cluster.hasFirewall)
     await startUpstreamFirewall(plan, { memberlistPorts: MEMBERLIST_PORTS, controlPlane: plan.nodes[0]!.address })
   if (cluster.hasIngress) await Promise.all(INSTALLATIONS.map(namespaceOf).map(requestCpuIn))
-  await experiment.start()
+  await experiment.start(cluster)
   for (const event of cluster.events) {
     const since = new Date()
     const result = await resultOf(event)

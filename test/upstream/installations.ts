@@ -3,7 +3,7 @@ import { type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
 import { apply, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
 import { writeKustomization } from '../framework/kubernetes/installation.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
-import { readUpstream } from '../framework/upstream-files.ts'
+import { readUpstream, withOurImages } from '../framework/upstream-files.ts'
 import { INSTALLATIONS, type Installation } from './results.ts'
 
 interface Role extends Manifest {
@@ -18,6 +18,9 @@ const MANIFESTS: Record<Installation, () => string | Promise<string>> = {
   default: () => kubectl('kustomize', 'deploy/native'),
   ha: () => kubectl('kustomize', writeKustomization('high-availability')),
 }
+
+/** The oldest minor version in whose Pods our images run. */
+const OLD_UPSTREAM = '0.14.9'
 
 export const namespaceOf = (installation: Installation): string => `metallb-${installation}`
 export const classOf = (installation: Installation): string => `example.com/${installation}`
@@ -36,22 +39,24 @@ function applyObjects(objects: readonly object[]): Promise<string> {
 const isCrd = ({ kind }: Manifest) => kind === 'CustomResourceDefinition'
 
 /** All share our CRDs, which have upstream's fields too. */
-export async function install(installations: readonly Installation[]): Promise<void> {
+export async function install(installations: readonly Installation[], replacesOnlyImages: boolean): Promise<void> {
   const crds = parseManifests(await MANIFESTS.default()).filter(isCrd)
   await applyObjects(crds.map(crd => ({ ...crd, spec: { ...crd.spec, conversion: undefined } })))
-  for (const installation of installations) await applyObjects(await objectsOf(installation))
+  const manifests = { ...MANIFESTS }
+  if (replacesOnlyImages) manifests.default = () => withOurImages(readUpstream('metallb-native.yaml', OLD_UPSTREAM))
+  for (const installation of installations) await applyObjects(objectsOf(installation, await manifests[installation]()))
   await kubectl('wait', '--for=condition=Established', 'crds', '--all')
 }
 
-async function objectsOf(installation: Installation): Promise<Manifest[]> {
-  const text = (await MANIFESTS[installation]())
+function objectsOf(installation: Installation, manifest: string): Manifest[] {
+  const text = manifest
     .replaceAll(NAMESPACE, namespaceOf(installation))
     .replaceAll(ANY_PORT, port => String(portOf(installation, Number(port))))
   const objects = parseManifests(text).filter(one => !isCrd(one) && one.kind !== 'ValidatingWebhookConfiguration')
   const healthPort = `--health-probe-port=${portOf(installation, PORTS.health)}`
   const flags: Record<string, string[]> = {
     controller: [healthPort, '--webhook-mode=disabled'],
-    speaker: [healthPort],
+    speaker: [healthPort, `--ml-bindport=${portOf(installation, PORTS.memberlist)}`],
   }
   for (const container of objects.flatMap(({ spec }) => spec?.template?.spec.containers ?? [])) {
     const added = [`--lb-class=${classOf(installation)}`, ...(flags[container.name] ?? [])]

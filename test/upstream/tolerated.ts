@@ -1,4 +1,5 @@
 /** Where ours is known to be worse than upstream. The report shows these differences, and the test passes. */
+import { runsInUpstreamsPods } from './clusters.ts'
 import type { EventName } from './events.ts'
 import { backendPolicyOf, type Difference, type EventResult, type Service } from './results.ts'
 
@@ -15,6 +16,8 @@ export function isTolerated(result: EventResult, service: Service, difference: D
   const { figure, extraSeconds = Infinity } = difference
   // Node.js needs more CPU time to start than Go, and a booting node has none to spare.
   if (event === 'power-loss-all') return result.cluster === 'one-node' && extraSeconds <= MAX_EXTRA_BOOT_SECONDS
+  // These speakers wait as long as upstream's.
+  if (runsInUpstreamsPods(result.cluster, service.installation)) return false
   // Only the privileged node agent can keep the connections of an address that moves.
   if (figure === 'reset') return service.installation === 'default' && movesEarly(event, service)
   // What binds a client to a Pod is known only to the node that the address leaves.

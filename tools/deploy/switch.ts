@@ -1,5 +1,5 @@
 /** What a switch from another installation has in common for Helm and for manifests. */
-import { DEFAULT_DETECTION_MS } from '../../src/protocols/heartbeat/index.ts'
+import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../src/protocols/heartbeat/index.ts'
 import { error, type Finding, note } from './checks.ts'
 import type { Cluster } from './cluster.ts'
 import type { Values } from './helm.ts'
@@ -7,7 +7,7 @@ import type { Values } from './helm.ts'
 export const DETECTION_FLAG = 'failure-detection-time'
 const FAST = `${DEFAULT_DETECTION_MS}ms`
 /** Without high availability, our faster default would break connections in pauses that upstream waits out. */
-const SLOW = '4s'
+const SLOW = `${TOLERANT_DETECTION_MS / 1000}s`
 
 export const detectionArgs = (time: string): string[] => ['--set', `speaker.flags.${DETECTION_FLAG}=${time}`]
 

@@ -1,5 +1,5 @@
 import { parseDuration } from '../../core/config/index.ts'
-import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
+import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import { FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
 import { commonFlags } from '../common-flags.ts'
 import { Fatal } from '../daemon.ts'
@@ -46,10 +46,11 @@ export const speakerFlags = {
   },
   'failure-detection-time': {
     type: 'string',
-    default: `${DEFAULT_DETECTION_MS}ms`,
+    default: '',
     help:
-      'layer 2: a node is dead after this time without heartbeats, from the default up to 30s; ' +
-      'for hypervisors that pause machines, set it to the longest pause plus the default',
+      `layer 2: a node is dead after this time without heartbeats, from ${DEFAULT_DETECTION_MS}ms up to 30s; ` +
+      `empty: ${DEFAULT_DETECTION_MS}ms, or ${TOLERANT_DETECTION_MS / 1000}s in a Pod that was written for upstream; ` +
+      `for hypervisors that pause machines, set it to the longest pause plus ${DEFAULT_DETECTION_MS}ms`,
   },
   'fast-failover': {
     type: 'bool',
@@ -208,12 +209,11 @@ const MAX_FRAMES_PER_SECOND = 10_000
 
 export type SpeakerFlags = FlagValues<typeof speakerFlags>
 
-/** Flags that are durations. */
+/** Flags that are always durations. `--failure-detection-time` may be empty too. */
 export const DURATIONS = [
   'gratuitous-arp-interval',
   'quiet-takeover',
   'hold-down',
-  'failure-detection-time',
   'bgp-ready-timeout',
   'bgp-shutdown-grace',
 ] as const
@@ -227,7 +227,7 @@ export function checkArpRate(flags: SpeakerFlags): void {
 }
 
 /** Returns milliseconds. @throws Fatal unless the value is a duration of 0 or more */
-export function readDuration(flags: SpeakerFlags, flag: (typeof DURATIONS)[number]): number {
+export function readDuration(flags: SpeakerFlags, flag: (typeof DURATIONS)[number] | 'failure-detection-time'): number {
   const provided = flags[flag]
   // Upstream has this flag too, and takes a number of seconds.
   const isSeconds = flag === 'gratuitous-arp-interval' && /^[0-9]+$/.test(provided)

@@ -64,7 +64,11 @@ function composeRoutes({ parts, features, announcing, config }: Speaker): Compos
       lostAddress: bindAddress?.isViewFrozen ? flags['ml-bindaddr'] : undefined,
       ...merge(features.map(feature => feature.state?.())),
     }),
-    learned: () => ({ dataPlane: parts.dataPlane.current(), blockedChecks: parts.blockedChecks.current() }),
+    learned: () => ({
+      dataPlane: parts.dataPlane.current(),
+      blockedChecks: parts.blockedChecks.current(),
+      chosenDetectionMs: membershipSide.chosenDetectionMs,
+    }),
     frrK8s: bgpSide.frrK8s,
     connections: linuxRouterWatch,
   })

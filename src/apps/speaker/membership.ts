@@ -19,6 +19,7 @@ import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal } from '../daemon.ts'
 import { keepOf } from './caches.ts'
+import { chooseDetectionMs, readDetectionMs } from './detection-time.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { readMemberlistConfig } from './memberlist-config.ts'
 import { KeyReload, keyringOf, readSecrets } from './memberlist-keys.ts'
@@ -27,8 +28,6 @@ import type { SpeakerPlatform } from './platform.ts'
 const DEFAULT_ML_PORT = 7946
 /** Missing heartbeats count for at least this long although memberlist still reaches the node. */
 const TRUST_MS = 10_000
-/** Kubernetes itself reports a node as not ready after 40 to 50 s. */
-const MAX_DETECTION_MS = 30_000
 
 export type MembershipTroubles = Pick<SpeakerState, 'refusedPackets' | 'failedProbes' | 'lostAddress'>
 
@@ -44,6 +43,8 @@ export interface ComposedMembership {
   /** Must start before the speaker announces: without subnets it counts as one of 0.1.0. */
   readonly watchSubnets?: (interfaces: Interfaces, excludes: (name: string) => boolean) => Task
   readonly heartbeatPort?: number
+  /** Set if the speaker has chosen a longer detection time than its flags ask for. */
+  readonly chosenDetectionMs?: number | undefined
 }
 
 const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && flags['ml-labels'] !== ''
@@ -73,18 +74,6 @@ function flagThatNeedsHeartbeats(flags: SpeakerFlags): string | undefined {
   return flags['fast-failover'] ? 'fast-failover' : undefined
 }
 
-/** @throws Fatal */
-function readDetectionMs(flags: SpeakerFlags): number {
-  const ms = readDuration(flags, 'failure-detection-time')
-  const provided = flags['failure-detection-time']
-  if (ms < DEFAULT_DETECTION_MS || ms > MAX_DETECTION_MS) {
-    const msg = `invalid --failure-detection-time, must be ${DEFAULT_DETECTION_MS}ms to ${MAX_DETECTION_MS / 1000}s`
-    throw new Fatal({ op: 'startup', msg, provided })
-  }
-  if (ms === DEFAULT_DETECTION_MS || !flags['fast-failover']) return ms
-  throw new Fatal({ op: 'startup', msg: '--failure-detection-time and --fast-failover exclude each other', provided })
-}
-
 /** @throws Fatal if flags, key or file are invalid */
 export function composeMembership(platform: SpeakerPlatform): ComposedMembership {
   const { flags, host, log, metrics, informers, namespace, clock, random } = platform
@@ -111,7 +100,8 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     ...(keyring && { keyring }),
   })
   const refused = new RefusedPackets('heartbeat', { clock, log, metrics })
-  const detectionMs = readDetectionMs(flags)
+  const chosenDetectionMs = heartbeatPort > 0 ? chooseDetectionMs(platform) : undefined
+  const detectionMs = chosenDetectionMs ?? readDetectionMs(flags)
   const heartbeats =
     heartbeatPort === 0
       ? undefined
@@ -145,6 +135,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
   return {
     membership,
     heartbeatPort,
+    chosenDetectionMs,
     troubles() {
       const refusedPackets = [...memberlist.refused.recent(), ...refused.recent()]
       const failedProbes = memberlist.failedProbes()

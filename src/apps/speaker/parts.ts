@@ -9,6 +9,7 @@ import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
 import { composeBlockedChecks } from './blocked-checks.ts'
 import { cachesOf } from './caches.ts'
+import { readDetectionMs } from './detection-time.ts'
 import { readDuration } from './flags.ts'
 import { readHealthAddress } from './health-address.ts'
 import { composeMembership } from './membership.ts'
@@ -71,7 +72,7 @@ export function composeParts(platform: SpeakerPlatform) {
     lifecycle,
     pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
-    detectionMs: readDuration(flags, 'failure-detection-time'),
+    detectionMs: membershipSide.chosenDetectionMs ?? readDetectionMs(flags),
     keepsConnections: flags['keep-connections-port'] !== 0,
     repliesWithPreviousMac: flags['reply-with-previous-mac'],
     recorder: platform.recorder,

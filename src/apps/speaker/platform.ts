@@ -1,5 +1,5 @@
 /** What a speaker is built on. The daemon has Kubernetes and Linux (`linux.ts`), the simulation has its own. */
-import type { Informers, OwnPod } from '../../adapters/kube/index.ts'
+import type { Informers } from '../../adapters/kube/index.ts'
 import type { LinuxHeartbeatOptions } from '../../adapters/linux/index.ts'
 import type { BgpOptions, Routes } from '../../control/speaker/bgp/index.ts'
 import type { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
@@ -19,13 +19,14 @@ import type {
   Watches,
 } from '../../ports/index.ts'
 import type { AnnouncementTiming, ResponderClient } from '../../protocols/node-responder/index.ts'
+import type { FoundPod } from '../own-pod.ts'
 import type { BackendComposition } from './bgp-backend.ts'
 import type { SpeakerFlags } from './flags.ts'
 
 export interface SpeakerPlatform {
   readonly flags: SpeakerFlags
   readonly namespace: string
-  readonly pod: OwnPod
+  readonly pod: Omit<FoundPod, 'hasPlainMetrics'>
   readonly kube: KubeApi & { within(ms: number): KubeApi }
   readonly informers: Pick<Informers, 'of'> & Watches
   readonly recorder: EventRecorder

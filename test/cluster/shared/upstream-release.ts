@@ -2,12 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { readUpstream } from '../../framework/upstream-files.ts'
-
-/** Our images stand in for upstream's, which the nodes do not have. */
-export function withOurImages(text: string): string {
-  return text.replaceAll(/image: \S+\/(controller|speaker):\S+/g, 'image: metallb-ts/$1:upstream')
-}
+import { readUpstream, withOurImages } from '../../framework/upstream-files.ts'
 
 /** Makes a rendered file take the two images from the values, as upstream's chart does. */
 export function withImagesFromValues(text: string): string {

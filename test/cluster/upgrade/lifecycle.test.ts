@@ -20,8 +20,8 @@ import {
 import { metallbResource } from '../../framework/kubernetes/installation.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
-import { needsUpstream, newestUpstream, readUpstream } from '../../framework/upstream-files.ts'
-import { inNativeMode, withOurImages, writeUpstreamChart } from '../shared/upstream-release.ts'
+import { needsUpstream, newestUpstream, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
+import { inNativeMode, writeUpstreamChart } from '../shared/upstream-release.ts'
 
 /** Shell commands for each step. $UPSTREAM_MANIFEST and $UPSTREAM_CHART are upstream's objects with our images. */
 interface Commands {

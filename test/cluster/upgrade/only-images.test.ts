@@ -15,9 +15,8 @@ import { commandsOf, startRouter } from '../../framework/kubernetes/installation
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { Load } from '../../framework/traffic/load.ts'
-import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
 import { serviceYaml } from '../../framework/workloads/index.ts'
-import { withOurImages } from '../shared/upstream-release.ts'
 
 const ROUTED = '203.0.113.1'
 const GRANT = commandsOf('docs/guide/switch.md', 'Replace only the images')[0]!.trim()
@@ -60,6 +59,10 @@ describe("upstream's manifest with our images", needsUpstream(), () => {
   test('after that command nothing is unknown', async () => {
     await shell(GRANT)
     for (const command of COMMANDS) await eventually(async () => void (await outputOf(command, 0)))
+  })
+
+  test('status says that the speakers have chosen a longer detection time', async () => {
+    assert.match(await outputOf('status', 0), /a layer 2 failover takes 4 s/)
   })
 
   test('a Lease that is left over is only a note', async () => {

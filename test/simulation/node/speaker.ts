@@ -76,7 +76,7 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   }
   // Status objects decide nothing, unless the controller makes its records of them.
   const features = [deadNodes, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
-  const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker' }
+  const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker', lacksHeartbeatPort: false }
   const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context =>
     features.map(feature => feature(context)),
   )
