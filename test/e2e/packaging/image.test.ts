@@ -39,7 +39,7 @@ describe('the images', { skip: whyNoImages() }, () => {
     const script = `
       const { compileCached } = require('/metallb/dist/code-cache.js')
       fs.globSync('/metallb/dist/*.bundle.js').map(file => compileCached(file).cachedDataRejected).join()`
-    assert.equal(await must([...node, '--print', script]), 'false,false,false\n')
+    assert.equal(await must([...node, '--print', script]), 'false,false\n')
   })
 
   test('cp-tool brings frr-metrics to a volume, where it starts without the files of the image', async t => {
