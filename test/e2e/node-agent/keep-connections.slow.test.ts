@@ -1,11 +1,9 @@
 /** Keeping connections while nodes, processes and the network fail. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DEMO_MANIFEST, startLab, waitFor } from '../../../src/lab/index.ts'
-import { buildRelease, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from '../../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
 import { failProxyCheck } from '../proxy-health.ts'
@@ -88,16 +86,9 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
   })
 
   test('they are kept beside an agent of 0.5.0, which expects claims each second', needs(RELEASE), async t => {
-    const program = join((await buildRelease(RELEASE))!, RELEASE.bundle)
     const net = await start(t)
     await net.lab.keepConnections.start()
-    const words = readFileSync(`/proc/${net.lab.pid('return-path-node2')}/cmdline`, 'utf8').split('\0')
-    await net.endProcess(2, 'SIGTERM')
-    const flags = words.slice(words.indexOf('return-path'), -1)
-    const earlier = net.lab.node(2).start([process.execPath, program, ...flags])
-    t.after(() => earlier.kill('SIGKILL'))
-    let log = ''
-    earlier.stdout!.on('data', text => (log += text))
+    const log = await net.runRelease(t, 2, RELEASE)
     const first = await net.openThrough(t, 1)
     await net.hasHop(2, 'first_hop', 1)
     await sleep(OUTAGE_MS)
@@ -105,8 +96,7 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await net.hasHop(1, 'next_hop', 2)
     await net.routeTo(3)
     await allAre('alive', first, second)
-    assert.match(log, /starting version 0\.5\.0/)
-    assert.doesNotMatch(log, /sourceFilter|no longer kept/)
+    assert.doesNotMatch(log(), /sourceFilter|no longer kept/)
   })
 
   test('they survive killed processes, and rules without a process do not make clients hang', async t => {

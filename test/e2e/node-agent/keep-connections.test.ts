@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ADDRESSES, allAre, COUNT, KeepingLab } from '../../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
+import { usePorts } from '../../framework/traffic/connections/index.ts'
 import { urlOf } from '../../framework/traffic/url.ts'
 
 test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack') }, async t => {
@@ -59,6 +60,16 @@ test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl'
     for (const url of ADDRESSES.map(urlOf))
       assert.equal(await net.sh('behind', `curl -gm20 --noproxy '*' ${url}/download | head -c 9000 | wc -c`), '9000\n')
     await net.sh('router', 'ip rule del table 7; ip -6 rule del table 7')
+  })
+
+  await t.test('they survive a move to a node that has a closed connection on the same ports', async t => {
+    const firstPort = 3000
+    await net.routeTo(1)
+    await usePorts(client, ADDRESSES, COUNT, firstPort)
+    const reusing = await net.openThrough(t, 2, firstPort)
+    await net.routeTo(1)
+    await allAre('alive', reusing)
+    await net.routeTo(3)
   })
 
   await t.test('one that no node knows is reset', async () => {

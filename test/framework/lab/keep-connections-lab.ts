@@ -1,9 +1,12 @@
 /** Nodes that keep connections, without speakers: the router's routes move the addresses. node4 has the Pod. */
 
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { services } from '../../../src/api/index.ts'
 import { type Host, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
+import { buildRelease, type Release } from '../kubernetes/setup/releases.ts'
 import { clientBehindRouter, OpenConnections } from '../traffic/connections/index.ts'
 import { urlOf } from '../traffic/url.ts'
 import { podYaml, serviceYaml } from '../workloads/index.ts'
@@ -57,9 +60,9 @@ export class KeepingLab {
       await waitFor(async () => (await this.client.exec(['curl', '-gm1', '--noproxy', '*', url])).code === 0, url)
   }
 
-  async openThrough(t: TestContext, node: number): Promise<OpenConnections> {
+  async openThrough(t: TestContext, node: number, firstPort?: number): Promise<OpenConnections> {
     await this.fetchThrough(node)
-    const open = await OpenConnections.open(this.client, ADDRESSES, COUNT)
+    const open = await OpenConnections.open(this.client, ADDRESSES, COUNT, firstPort)
     t.after(() => open.close())
     return open
   }
@@ -80,6 +83,20 @@ export class KeepingLab {
     const pid = () => this.lab.pid(`return-path-node${node}`)
     process.kill(pid()!, signal)
     await waitFor(() => pid() === undefined, 'the process to end')
+  }
+
+  /** Replaces the node's agent with that of an earlier release. Returns a function that gives its log. */
+  async runRelease(t: TestContext, node: number, release: Release): Promise<() => string> {
+    const program = join((await buildRelease(release))!, release.bundle)
+    const words = readFileSync(`/proc/${this.lab.pid(`return-path-node${node}`)}/cmdline`, 'utf8').split('\0')
+    await this.endProcess(node, 'SIGTERM')
+    const flags = words.slice(words.indexOf('return-path'), -1)
+    const earlier = this.lab.node(node).start([process.execPath, program, ...flags])
+    t.after(() => earlier.kill('SIGKILL'))
+    let log = ''
+    earlier.stdout!.on('data', text => (log += text))
+    await waitFor(() => log.includes(`starting version ${release.version}`), `the agent of ${release.version}`)
+    return () => log
   }
 
   async reports(node: number, reason: string): Promise<void> {

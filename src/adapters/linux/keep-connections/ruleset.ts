@@ -44,6 +44,10 @@ const PASSING_MS = 1000
  */
 const START_TTL = 192
 const MIN_PASSED_TTL = 129
+/** A packet that conntrack finds outside the window counts its hops from here, where those of the others end. */
+const OUT_OF_WINDOW_TTL = START_TTL - MAX_HOPS
+/** By default, conntrack keeps the entry of a closed connection for this time, and that of an open one for longer. */
+const TIME_WAIT_MS = 120_000
 /** A message that arrives with this TTL has crossed no router (RFC 5082). */
 export const ON_LINK_TTL = 255
 
@@ -55,6 +59,8 @@ export const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
 
 /** After conntrack (-200), and before the return path (-140) and kube-proxy's DNAT (-100). */
 const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority: -150 } as const
+/** Before conntrack, and before firewalls that check TCP flags in the table `raw` (-300). */
+const EARLY_PREROUTING = { ...PREROUTING, priority: -350 } as const
 /** After the node's firewall (0). */
 const OUTPUT = { type: 'filter', number: HOOKS.output, priority: 150 } as const
 const EARLY_OUTPUT = { ...OUTPUT, priority: -350 } as const
@@ -64,6 +70,15 @@ const SEEN_LINKS = { key: TYPES.interface, dynamicSize: 4096 } as const
 const OUTPUT_TESTS = { ...SEEN_LINKS, timeoutMs: 3000 } as const
 
 const TCP = { fin: 0x01, syn: 0x02, rst: 0x04, ack: 0x10 } as const
+/** The flags that conntrack goes by. */
+const CONTROL_FLAGS = TCP.fin | TCP.syn | TCP.rst | TCP.ack
+const isPlainAck = nft.tcpFlags(CONTROL_FLAGS, '==', TCP.ack)
+const TCP_FLAGS_OFFSET = 13
+/**
+ * Moves the bit of the ACK flag to the unused urgent pointer, or back, which leaves the checksum right. To update the
+ * checksum instead, the rule would have to write the header's length with the flags, which newer kernels refuse.
+ */
+const flipAck = nft.flipBits(TCP_FLAGS_OFFSET, Uint8Array.of(TCP.ack, 0, 0, 0, 0, 0, TCP.ack))
 /** RFC 1191 section 4, RFC 4443 section 3.2 */
 const TOO_BIG = {
   ipv4: [nft.protocol('icmp'), nft.field(nft.transport(0, 2), '==', Uint8Array.of(3, 4))],
@@ -74,6 +89,7 @@ const beginsWith = (bytes: Uint8Array): Statement => nft.field(nft.transport(nft
 const hasType = (type: MessageType): Statement => beginsWith(headerOf(type))
 
 export const isPassed = (family: Family): Statement => nft.ttl(family, MIN_PASSED_TTL, START_TTL - 1)
+const isPassedOutOfWindow = (family: Family): Statement => nft.ttl(family, MIN_PASSED_TTL, OUT_OF_WINDOW_TTL - 1)
 
 export function setsOf(family: Family): NftSet[] {
   const address = TYPES[family]
@@ -111,11 +127,14 @@ export function chainsOf(family: Family, options: ChainOptions): Chain[] {
   const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
   const udpLength = Uint8Array.of(0, nft.UDP_HEADER + foreignProbeLength(family))
   const isForeignProbe = [toPort, ...isProbe, nft.field(nft.transport(4, 2), '==', udpLength)]
+  const isForService = [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links')]
+  const restoreAck = [isPassedOutOfWindow(family), ...isForService, nft.tcpFlags(CONTROL_FLAGS, '==', 0), flipAck]
   const prerouting = [
     [toPort, beginsWith(Uint8Array.from(MAGIC)), goto('message')],
-    [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links'), goto('service')],
+    [...isForService, goto('service')],
   ]
   return [
+    { name: 'before_conntrack', hook: EARLY_PREROUTING, rules: [restoreAck] },
     { name: 'prerouting', hook: PREROUTING, rules: prerouting },
     { name: 'output', hook: OUTPUT, rules: [[...isForeignProbe, nft.setAddress(family, 'saddr', probeSource)]] },
     { name: 'message', rules: messageRules(family, isProbe) },
@@ -179,13 +198,17 @@ function passingChains(family: Family, { port, resetsUnknown, logsEvents }: Chai
     ...report('passed'),
   ]
   const service = [
+    // Only an open connection takes a packet that was outside the window of another node. Conntrack may also let it
+    // through to the Pod of a closed one, which would answer with a reset.
+    [isPassedOutOfWindow(family), isPlainAck, nft.state('new'), goto('out_of_window')],
+    [isPassedOutOfWindow(family), isPlainAck, nft.expiresWithin(TIME_WAIT_MS), goto('out_of_window')],
     [...isTranslated, nft.isIn(key, byName('held')), accept],
     // Records the node's first connection to the address. The node agent tells the other nodes.
     [...isTranslated, nft.store('add', byName('held'), key), ...report('held'), accept],
     [nft.state('new'), nft.store('update', 'with_clients', nft.KEYS.interface)],
-    // Conntrack calls an ACK of an unknown connection `new`. An `invalid` ACK belongs to a known connection, and is
-    // only outside its window.
+    // Conntrack calls an ACK of an unknown connection `new`, and one outside the window of a known one `invalid`.
     [nft.state('new'), nft.tcpFlags(TCP.syn | TCP.ack, '==', TCP.ack), goto('unknown')],
+    [nft.state('invalid'), isPlainAck, goto('out_of_window')],
     [nft.state('invalid'), nft.tcpFlags(TCP.fin | TCP.rst, '!=', 0), goto('unknown')],
     [nft.state('invalid'), ...TOO_BIG[family], goto('unknown')],
     // An invalid packet gets no DNAT, so it would be routed back to the node that has passed it on.
@@ -201,8 +224,21 @@ function passingChains(family: Family, { port, resetsUnknown, logsEvents }: Chai
     ...(resetsUnknown ? [[nft.state('new'), nft.counter, nft.reset]] : []),
     [drop],
   ]
+  // An ACK is outside the window if the client has reused the ports of a closed connection for one through another
+  // node. But it may also be a stray packet of a living connection, so no node may answer it with a reset. It travels
+  // without its ACK flag, because agents up to 0.6.0 reset an unknown ACK, and drop a packet that lacks the flag.
+  const markOutOfWindow = [nft.setTtl(family, OUT_OF_WINDOW_TTL), flipAck]
+  const outOfWindow = [
+    notePassing,
+    [isLeased, nft.ttl(family, MIN_PASSED_TTL + 1, OUT_OF_WINDOW_TTL - 1), flipAck, ...passTo('next_hop')],
+    // An earlier node has passed it on as unknown.
+    [isLeased, nft.ttl(family, OUT_OF_WINDOW_TTL, START_TTL - 1), ...markOutOfWindow, ...passTo('next_hop')],
+    [isPassed(family), drop],
+    [isLeased, nft.isIn(key, 'moved'), ...markOutOfWindow, ...passTo('first_hop')],
+  ]
   return [
     { name: 'service', rules: service },
+    { name: 'out_of_window', rules: outOfWindow },
     { name: 'unknown', rules: unknown },
     { name: 'passed', rules: passed },
   ]

@@ -18,6 +18,7 @@ export const FIELDS = {
   payload: { dreg: 1, base: 2, offset: 3, length: 4, sreg: 5, checksumType: 6, checksumOffset: 7, checksumFlags: 8 },
   cmp: { sreg: 1, op: 2, data: 3 },
   bitwise: { sreg: 1, dreg: 2, length: 3, mask: 4, xor: 5 },
+  byteorder: { sreg: 1, dreg: 2, op: 3, length: 4, size: 5 },
   immediate: { dreg: 1, data: 2 },
   lookup: { set: 1, sreg: 2, dreg: 3, flags: 5 },
   dynset: { set: 1, op: 3, sreg: 4 },

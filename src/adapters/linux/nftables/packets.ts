@@ -3,6 +3,7 @@ import type { Family } from '../../../core/ip/index.ts'
 import { type Attribute, uint32 } from '../netlink/request.ts'
 import {
   addressField,
+  be32,
   bitwise,
   compare,
   data,
@@ -25,6 +26,8 @@ const NFT_META_OIFNAME = 7
 export const NFT_META_L4PROTO = 16
 const NFT_CT_STATE = 0
 const NFT_CT_STATUS = 2
+const NFT_CT_EXPIRATION = 5
+const NFT_BYTEORDER_HTON = 1
 const NFT_PAYLOAD_TRANSPORT_HEADER = 2
 const NFT_PAYLOAD_CSUM_INET = 1
 const NFT_PAYLOAD_L4CSUM_PSEUDOHDR = 1
@@ -90,6 +93,16 @@ export function tcpFlags(mask: number, operator: Operator, value: number): State
   ]
 }
 
+/** `@th,OFFSET,LENGTH set @th,OFFSET,LENGTH ^ BITS`, but in bytes. It does not update the checksum. */
+export function flipBits(offset: number, bits: Uint8Array): Statement {
+  const bytes = transport(offset, bits.length)
+  return [
+    read(bytes),
+    bitwise(new Uint8Array(bits.length).fill(0xff), bits),
+    expression('payload', { sreg: REGISTER, ...bytes }),
+  ]
+}
+
 /** `ip ttl MIN-MAX`, or `ip6 hoplimit MIN-MAX` */
 export function ttl(family: Family, min: number, max: number): Statement {
   return [...field(ttlField(family), '>=', Uint8Array.of(min)), compare('<=', Uint8Array.of(max))]
@@ -109,6 +122,13 @@ export function state(...names: (keyof typeof STATES)[]): Statement {
 
 /** `ct status dnat` */
 export const translated: Statement = anyBit(NFT_CT_STATUS, IPS_DST_NAT)
+
+/** `ct expiration <= TIME` */
+export const expiresWithin = (ms: number): Statement => [
+  load('ct', NFT_CT_EXPIRATION),
+  expression('byteorder', { sreg: REGISTER, dreg: REGISTER, op: NFT_BYTEORDER_HTON, length: 4, size: 4 }),
+  compare('<=', be32(ms)),
+]
 
 /** Keys for sets: `iifname`, `oifname`, `meta protocol`, `iifname . ip daddr` */
 export const KEYS = {

@@ -2,3 +2,4 @@
 export { noneBreaks, openBehindRouter } from './checks.ts'
 export { OpenConnections } from './open-connections.ts'
 export { clientBehindRouter, type Repetition, repeatResolution } from './router.ts'
+export { usePorts } from './used-ports.ts'
