@@ -34,6 +34,8 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
       'frozen-speaker',
       'kubelet-restart',
       'rollout',
+      'restart-reused-ports',
+      'pause-reused-ports',
       'link-flap',
       'long-link-flap',
       'pauses',

@@ -19,6 +19,8 @@ export interface Scene {
   readonly router: Router
   readonly installations: readonly Installation[]
   readonly shortageMs: number
+  /** Opens the connections that the client holds, if the event `reusesPorts`. */
+  reusePorts(): Promise<void>
 }
 
 export interface ClusterEvent {
@@ -27,6 +29,8 @@ export interface ClusterEvent {
   readonly countsRestarts?: boolean
   /** The node returns with its Pods, so what lasting-harm.ts counts need not have been lost. */
   readonly countsLosses?: boolean
+  /** The client makes short connections before the event, and opens those that it holds from the same ports. */
+  readonly reusesPorts?: boolean
   run(scene: Scene): unknown
   /** Ends a fault that would last. */
   repair?(scene: Scene): unknown
@@ -83,6 +87,11 @@ export const EVENTS = {
     run: ({ node }) => faults.during('link-down', node.name, () => sleep(3500)),
   },
   pause: { countsLosses: true, run: ({ node }) => pause(node.name, 3000) },
+  'pause-reused-ports': {
+    reusesPorts: true,
+    // By then, our addresses have moved.
+    run: ({ node, reusePorts }) => Promise.all([pause(node.name, 3000), sleep(1500).then(reusePorts)]),
+  },
   pauses: { countsLosses: true, run: () => pauseInTurn(3000) },
   'long-pause': { countsLosses: true, run: ({ node }) => pause(node.name, 6000) },
   cut: {
@@ -135,6 +144,10 @@ export const EVENTS = {
   },
   'speaker-stall': { run: ({ node }) => faults.during('speaker-frozen', node.name, () => sleep(3000)) },
   rollout: { run: ({ installations }) => Promise.all(installations.map(rollOutSpeakers)) },
+  'restart-reused-ports': {
+    reusesPorts: true,
+    run: scene => withoutSpeakers(scene, scene.reusePorts),
+  },
   'rollout-new-clients': {
     run: ({ installations }) =>
       whileClientForgets(1, async () => {
@@ -203,6 +216,19 @@ async function rollOutSpeakers(installation: Installation): Promise<void> {
   const speakers = [`--namespace=${namespaceOf(installation)}`, 'daemonset/speaker']
   await kubectl('rollout', 'restart', ...speakers)
   await kubectl('rollout', 'status', '--timeout=4m', ...speakers)
+}
+
+/** Deletes the node's speakers. A taint keeps the new ones away until the work is done. */
+async function withoutSpeakers({ node: { name }, installations }: Scene, work: () => Promise<void>): Promise<void> {
+  const taint = 'example.com/restart:NoSchedule'
+  const speaker = ['pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${name}`]
+  await kubectl('taint', 'node', name, taint)
+  try {
+    await Promise.all(installations.map(one => kubectl('delete', `--namespace=${namespaceOf(one)}`, ...speaker)))
+    await work()
+  } finally {
+    await kubectl('taint', 'node', name, `${taint}-`)
+  }
 }
 
 /** It uses every core. With its request it comes before Pods that have none. */

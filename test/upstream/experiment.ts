@@ -6,7 +6,7 @@ import { removeOwner } from '../../src/inspect/maintenance/index.ts'
 import { apply, client, kube } from '../framework/kubernetes/cluster.ts'
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
-import { OpenConnections } from '../framework/traffic/connections/index.ts'
+import { OpenConnections, usePorts } from '../framework/traffic/connections/index.ts'
 import { FIRST_FREE_PORT, NewConnections } from '../framework/traffic/new-connections.ts'
 import { until } from '../framework/until.ts'
 import type { ClusterEvent } from './events.ts'
@@ -60,15 +60,20 @@ export class Experiment {
     const node = MACHINES.at(event.hitsServer ? 0 : -1)!
     if (node !== this.#node) await this.#placeServicesOn(node)
     await this.#prepare()
-    const scene = { node, router: this.#router, installations: this.#installations, shortageMs }
     const watched = event.countsLosses ? this.#services : []
     const harms = await Promise.all(watched.map(service => watchLastingHarm(service, node.name)))
     const fresh = new NewConnections(this.#addresses())
+    const targets = this.#openTargets()
+    const connections = [client, targets, targets.length, this.#takePorts(targets.length)] as const
     let open: OpenConnections | undefined
+    const reusePorts = async () => {
+      open = await OpenConnections.start(...connections)
+    }
+    const scene = { node, router: this.#router, installations: this.#installations, shortageMs, reusePorts }
     try {
       await awaitAnswers(fresh)
-      const targets = this.#openTargets()
-      open = await OpenConnections.open(client, targets, targets.length, this.#takePorts(targets.length))
+      if (event.reusesPorts) await usePorts(...connections)
+      else open = await OpenConnections.open(...connections)
       // Otherwise the event would come at a fixed time after a session's start, and so after its last keepalive.
       await sleep((Math.random() * HOLD_TIME_SECONDS * 1000) / 3)
       const podsBefore = await this.#pods()
@@ -76,7 +81,7 @@ export class Experiment {
       let phase: Phase
       try {
         await event.run(scene)
-        await this.#awaitOutcome(event, startedAt, fresh, open)
+        await this.#awaitOutcome(event, startedAt, fresh, open!)
         const podsAfter = event.countsRestarts ? await this.#pods() : undefined
         const losses = await Promise.all(harms.map(harm => harm?.count()))
         phase = this.#phase('event', startedAt, fresh, service => ({
@@ -88,7 +93,7 @@ export class Experiment {
         await event.repair?.(scene)
         throw error
       }
-      open.close()
+      open!.close()
       if (event.repair === undefined) return [phase]
       return [phase, await this.#measureReturn(() => event.repair!(scene), fresh)]
     } finally {

@@ -25,6 +25,7 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'long-link-flap': 'served-crash',
   pauses: 'served', // a node may pause before the previous one has caught up
   pause: 'served-crash',
+  'pause-reused-ports': 'served-crash',
   'long-pause': 'served-crash',
   cut: 'served-partition',
   'cannot-send': 'served-partition',
@@ -34,6 +35,7 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'link-loss': 'served-crash',
   'speaker-stall': 'served-crash',
   rollout: 'served-planned',
+  'restart-reused-ports': 'served-planned',
   drain: 'served',
   'delete-node': 'served',
   'kubelet-restart': 'served',
@@ -48,6 +50,8 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
 /** With `ha`, these bounds apply to every connection to a Service with policy Cluster. BGP would need BFD for that. */
 const AVOIDED: Readonly<Record<string, string>> = { 'served-crash': 'avoided-crash', 'served-hang': 'avoided-hang' }
 
+const REUSE_PORTS: readonly EventName[] = ['pause-reused-ports', 'restart-reused-ports']
+
 /** Empty if the measurement is one of upstream, or keeps the guarantees. */
 export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measurement): Difference[] {
   const bound = BOUNDS[result.event as EventName]
@@ -57,12 +61,14 @@ export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measur
   if (runsInUpstreamsPods(result.cluster, ours.installation)) return exceeded('served', ours) // a longer detection time
   if (phase.name === 'return') return [...exceeded('served', ours), ...failsBack(ours)]
   if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
-  if (ours.protocol === 'bgp') return exceeded('served', ours)
+  const lost = REUSE_PORTS.includes(result.event as EventName) ? losesConnections(ours) : []
+  if (ours.protocol === 'bgp') return [...exceeded('served', ours), ...lost]
   const avoided = ours.installation === 'ha' ? boundOfAllConnections(bound, ours) : undefined
   return [
     ...exceeded(nodes > 2 ? bound : 'served', ours),
     ...(avoided ? exceeded(avoided, ours, lengthOf) : []),
     ...harmsOtherNode(ours),
+    ...lost,
   ]
 }
 
@@ -95,6 +101,13 @@ function harmsOtherNode({ isOnOtherNode, open, lost }: Measurement): Difference[
   if (open?.reset) harms.push({ figure: 'reset', text: `${open.reset} connections through another node were reset` })
   if (flows) harms.push({ figure: 'UDP flows', text: `${flows} UDP flows through another node were lost` })
   return harms
+}
+
+/** Upstream's connections stall too where its addresses move, so the comparison alone would not notice. */
+function losesConnections({ installation, open }: Measurement): Difference[] {
+  if (installation !== 'ha' || open === undefined || open.reset + open.hung === 0) return []
+  const text = `${open.reset} open connections were reset and ${open.hung} hang, although nodes keep them`
+  return [{ figure: 'guarantee', text }]
 }
 
 /** Upstream resets connections at each return, so no comparison would notice that `ha` does too. */

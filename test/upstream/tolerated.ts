@@ -5,7 +5,13 @@ import { backendPolicyOf, type Difference, type EventResult, type Service } from
 
 const MAX_EXTRA_BOOT_SECONDS = 5
 /** Silences of one node that upstream can sit out. */
-const SHORT_SILENCES: readonly EventName[] = ['link-flap', 'long-link-flap', 'pause', 'long-pause']
+const SHORT_SILENCES: readonly EventName[] = [
+  'link-flap',
+  'long-link-flap',
+  'pause',
+  'pause-reused-ports',
+  'long-pause',
+]
 /** The same on each node in turn. */
 const PAUSES_OF_ALL: readonly EventName[] = ['pauses', 'pauses-after-cut']
 /** These last longer than `--endpoint-removal-delay`, so they count as a death. */
@@ -20,6 +26,9 @@ export function isTolerated(result: EventResult, service: Service, difference: D
   if (runsInUpstreamsPods(result.cluster, service.installation)) return false
   // Only the privileged node agent can keep the connections of an address that moves.
   if (figure === 'reset') return service.installation === 'default' && movesEarly(event, service)
+  // On a reused port, such a connection stalls instead.
+  if (figure === 'hung' && event === 'pause-reused-ports')
+    return service.installation === 'default' && movesEarly(event, service)
   // What binds a client to a Pod is known only to the node that the address leaves.
   if (figure === 'UDP flows' || figure === 'affinities') return movesEarly(event, service) || losesPod(event, service)
   return figure === 'sessions' && losesPod(event, service)

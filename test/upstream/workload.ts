@@ -35,9 +35,12 @@ const PREFIXES: Record<Protocol, string[]> = {
 }
 /** The port on which a Pod answers TCP and UDP with the name of its node. */
 const NAME_PORT = 8081
+/** As a web server does, the echo server closes a connection on request. */
+const CLOSING_ECHO_SCRIPT = `${ECHO_SCRIPT}
+  .on('connection', socket => socket.on('data', data => data.includes('Connection: close') && socket.end()))`
 const CONTAINER = {
   ...ECHO_CONTAINER,
-  ...runsScript(`process.on('SIGTERM', () => process.exit()); ${ECHO_SCRIPT}; ${nameScript(NAME_PORT)}`),
+  ...runsScript(`process.on('SIGTERM', () => process.exit()); ${CLOSING_ECHO_SCRIPT}; ${nameScript(NAME_PORT)}`),
   env: WEB_CONTAINER.env,
   readinessProbe: undefined,
   lifecycle: { preStop: { sleep: { seconds: 3 } } },
