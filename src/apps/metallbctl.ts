@@ -43,6 +43,13 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { GET, getCommand } = await import('./cli/get/command.ts')
     return { description: GET, main: getCommand }
   },
+  async install() {
+    const [{ INSTALL }, { installCommand }] = await Promise.all([
+      import('./cli/install/flags.ts'),
+      import('./cli/install/command.ts'),
+    ])
+    return { description: INSTALL, main: installCommand }
+  },
   async lab() {
     const { LAB, labCommand } = await import('./cli/lab/command.ts')
     return { description: LAB, main: labCommand }
@@ -94,7 +101,7 @@ function help(): string {
     return `${heading}:\n${lines.join('')}\n`
   })
   return (
-    `metallbctl examines and tests MetalLB.\n\n${groups.join('')}` +
+    `metallbctl installs, examines and tests MetalLB.\n\n${groups.join('')}` +
     'Run metallbctl COMMAND --help for its examples and flags, metallbctl --version for the version.\n'
   )
 }

@@ -7,6 +7,12 @@ import type { Address, Family } from '../core/ip/index.ts'
  */
 export const CONNECTIONS_PATH = '/connections'
 
+/**
+ * A passed packet keeps the client's source address, and some networks drop such packets as spoofed. To find that out,
+ * probes have a foreign source too. These addresses belong to no host (RFC 7600 section 4.8, RFC 6666).
+ */
+export const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
+
 /** A Service address, and the interface on which its packets arrive. */
 export interface LinkAddress {
   readonly index: number

@@ -5,6 +5,7 @@
  */
 import { relative, resolve } from 'node:path'
 import type { BuildOptions, Plugin } from 'esbuild'
+import { packFiles } from '../../src/adapters/install/index.ts'
 import { buildPage } from '../../src/apps/console/page-files.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
 import { buildInfo } from './build-info.ts'
@@ -84,6 +85,10 @@ function commonOptions() {
       'process.env.METALLB_BUILD_BRANCH': JSON.stringify(branch),
       // src/apps/operator/flavours.ts
       'process.env.METALLB_BUILD_FLAVOURS': JSON.stringify(JSON.stringify(readFlavours())),
+      // src/apps/cli/install/product.ts
+      'process.env.METALLB_BUILD_REGISTRY': JSON.stringify(process.env.METALLB_BUILD_REGISTRY ?? ''),
+      // src/adapters/install/bundled-files.ts
+      'process.env.METALLB_BUILD_INSTALLER_FILES': JSON.stringify(packFiles()),
       // src/apps/console/page-files.ts
       'process.env.METALLB_BUILD_PAGE': JSON.stringify(JSON.stringify(buildPage())),
     },

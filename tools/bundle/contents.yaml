@@ -293,6 +293,7 @@ x509:
   - adapters/certificates
 tools:
   - adapters/http
+  - adapters/install
   - adapters/kube
   - adapters/system
   - api
@@ -304,6 +305,7 @@ tools:
   - apps
   - apps/cli
   - apps/configmaptocrs
+  - apps/configure
   - apps/console
   - apps/vtysh
   - control/configure
@@ -339,6 +341,10 @@ tools:
   - inspect/source
   - inspect/status
   - inspect/validate
+  - install
+  - install/carry-out
+  - install/plan
+  - install/read
   - lab
   - lab/apiserver
   - lab/cluster
@@ -352,6 +358,7 @@ tools:
   - protocols/bgp
   - protocols/bytes
   - protocols/ethernet
+  - protocols/heartbeat
   - protocols/holders
   - protocols/ndp
   - speaker-api

@@ -1,17 +1,30 @@
-/** Builds the images, and has the names under which the cluster gets them. */
+/** The images of this checkout. They are built only after the user has agreed to the plan. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { posix } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { interruption, OciLayout } from '../../src/adapters/install/index.ts'
+import { imagesIn } from '../../src/apps/cli/install/local-images.ts'
+import { IMAGES, localTag } from '../../src/install/index.ts'
+import type { LocalImages } from '../../src/ports/index.ts'
 import { buildInfo } from '../bundle/build-info.ts'
-import { indexOf } from '../image/built.ts'
-import { sha256 } from '../release/files.ts'
-import type { Values } from './helm.ts'
-import { interruption } from './programs.ts'
+import { areImagesCurrent, LAYOUT } from '../image/built.ts'
+import { findEngine } from '../image/container.ts'
 
-export const IMAGES = ['controller', 'speaker']
-/** For imported images. Nobody can register a name under .invalid (RFC 2606), and serve others in their place. */
-export const NO_REGISTRY = 'metallb.invalid'
+export function checkoutImages(version: string, isPlainHttp: boolean): LocalImages {
+  const images = imagesIn(new OciLayout(LAYOUT), version, isPlainHttp)
+  return {
+    ...images,
+    async tagFor(architectures) {
+      if (await areImagesCurrent(architectures)) return images.tagFor(architectures)
+      await findEngine(architectures) // rejects if this machine cannot build
+      return undefined
+    },
+    async prepare(architectures) {
+      if (!(await areImagesCurrent(architectures))) await buildImages(architectures)
+      return images.prepare(architectures)
+    },
+  }
+}
 
 /** Prints each step of the build as it begins, so it needs no `step` around it. Rejects with one sentence. */
 export async function buildImages(architectures: readonly string[]): Promise<void> {
@@ -24,31 +37,7 @@ export async function buildImages(architectures: readonly string[]): Promise<voi
   if (code !== 0) throw new Error(message.trim().replace(/^metallb: /, '') || 'the build of the images was killed')
 }
 
-/** Kubernetes replaces no Pod whose tag stays, so the tag changes with the contents. */
+/** The tag that `npm run deploy` gives the images that are built now. */
 export function contentTag(): string {
-  const hash = sha256(IMAGES.map(name => indexOf(name).digest).join())
-  return `${buildInfo('.').version}-deploy.${hash.slice(0, 12)}`
-}
-
-export interface DeployedImages {
-  /** Undefined if they were imported. */
-  readonly registry: string | undefined
-  readonly tag: string
-}
-
-/** Undefined unless this command has set the images of the release. */
-export function deployedImages(values: Values): DeployedImages | undefined {
-  const { repository = '', tag = '' } = values.controller?.image ?? {}
-  if (!/-deploy\.[0-9a-f]+$/.test(tag)) return undefined
-  const registry = posix.dirname(repository)
-  return { registry: registry === NO_REGISTRY ? undefined : registry, tag }
-}
-
-export function imageArgs({ registry, tag }: DeployedImages): string[] {
-  return IMAGES.flatMap(name => [
-    '--set',
-    `${name}.image.repository=${registry ?? NO_REGISTRY}/${name},${name}.image.tag=${tag}`,
-    '--set',
-    `${name}.image.pullPolicy=${registry === undefined ? 'Never' : 'IfNotPresent'}`,
-  ])
+  return localTag(buildInfo('.').version, new OciLayout(LAYOUT).hashOf(IMAGES))
 }

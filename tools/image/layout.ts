@@ -10,21 +10,11 @@ import { basename, dirname, join } from 'node:path'
 import { Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
+import { blobPath, type Descriptor, NAME_ANNOTATION } from '../../src/adapters/install/index.ts'
 import type { ImageConfig } from './dockerfile.ts'
 
 const TYPE = 'application/vnd.oci.image'
 const HELM_TYPE = 'application/vnd.cncf.helm'
-export const NAME_ANNOTATION = 'org.opencontainers.image.ref.name'
-
-export const blobPath = (digest: string): string => `blobs/${digest.replace(':', '/')}`
-
-export interface Descriptor {
-  readonly mediaType: string
-  readonly digest: string
-  readonly size: number
-  readonly platform?: { readonly architecture: string }
-  readonly annotations?: Readonly<Record<string, string>>
-}
 
 /** A layer, and the digest of its files before they were compressed. */
 export interface Layer {

@@ -6,12 +6,12 @@ import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wri
 import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parse } from 'yaml'
+import { Registry, step } from '../../src/adapters/install/index.ts'
 import { buildInfo } from '../bundle/build-info.ts'
 import { type Images, writeImages } from '../image/images.ts'
 import { ARCHITECTURES, type Architecture } from '../image/layers.ts'
 import type { ImageLayout } from '../image/layout.ts'
 import { writeAllInOne, writeChart } from '../manifests/release.ts'
-import { step } from '../step.ts'
 import {
   CHECKSUMS,
   DIGESTS,
@@ -22,7 +22,7 @@ import {
   writePrograms,
 } from './files.ts'
 import { type Options, parseOptions, USAGE } from './options.ts'
-import { Registry } from './registry.ts'
+import { refuseChanges } from './registry.ts'
 import { writeSboms } from './sbom.ts'
 import { checkKey, signFile, signImages } from './sign.ts'
 
@@ -59,7 +59,7 @@ async function release(options: Options, work: string): Promise<void> {
     writeChecksums(files)
   })
 
-  await registry.refuseChanges(digests)
+  await refuseChanges(registry, digests)
   for (const name of digests.keys())
     await step(`pushing ${registry.reference(name)}`, () => registry.push(layout, name))
   if (key !== undefined)

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { parseRegistry } from '../../src/install/index.ts'
 
 const FORM = 'npm run release -- --registry HOST/PATH [--url URL] [--key KEY] [--out FOLDER] [--plain-http]'
 
@@ -23,10 +24,6 @@ export interface Options {
   readonly out: string
   readonly isPlainHttp: boolean
 }
-
-/** Container tools take a name without a dot or a port for a user of Docker Hub. */
-const HOST = /localhost(:\d+)?|[a-z0-9-]+(\.[a-z0-9-]+)+(:\d+)?|[a-z0-9-]+:\d+/
-const REGISTRY = new RegExp(`^(${HOST.source})(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$`)
 
 /** Throws what is wrong. Relative paths count from `folder`, where the user is. */
 export function parseOptions(args: string[], folder: string): Options {
@@ -52,13 +49,6 @@ export function parseOptions(args: string[], folder: string): Options {
     out: values.out === undefined ? resolve('build/release') : resolve(folder, values.out),
     isPlainHttp: values['plain-http'],
   }
-}
-
-export function parseRegistry(text: string): string {
-  const registry = text.replace(/\/+$/, '')
-  if (!REGISTRY.test(registry))
-    throw new Error(`--registry ${registry}: write a host and a path in lower case, without a scheme or a tag`)
-  return registry
 }
 
 function keyOf(key: string, folder: string): string {

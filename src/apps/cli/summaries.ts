@@ -23,6 +23,9 @@ export const GROUPS = {
     move: 'moves the layer 2 address of a Service to a node, and waits until it has moved',
     spread: 'spreads the layer 2 addresses that nodes keep with --no-fail-back, and waits until they have moved',
   },
+  'Install MetalLB': {
+    install: "installs or upgrades MetalLB, or takes over upstream's installation",
+  },
   'Try MetalLB on this machine': {
     demo: 'shows a Service, its address, and a failover in a cluster on this machine',
     lab: 'runs a bare-metal cluster in network namespaces on this machine',

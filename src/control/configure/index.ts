@@ -4,4 +4,4 @@ export { beforeInstalling, type Decision, decide, type Request, warningsOf } fro
 export { formatEdit } from './edits.ts'
 export { explainLoss, type FindLosses, type Loss, LossRefused } from './loss.ts'
 export { InvalidValues } from './problems.ts'
-export { type ClusterObjects, type Entries, readRequest, type Settings } from './read.ts'
+export { type ClusterObjects, type Entries, readObjects, readRequest, requestOf, type Settings } from './read.ts'

@@ -1,4 +1,4 @@
-/** Reads what the decision needs from the cluster, for the Job and for `npm run deploy`. */
+/** Reads what the decision needs from the cluster, for the Job and for `metallbctl install`. */
 import {
   type EndpointSliceResource,
   endpointSlices,
@@ -36,15 +36,25 @@ export interface Settings {
 export type Entries = Pick<Request, 'wanted' | 'former'>
 
 export async function readRequest(kube: Pick<KubeApi, 'list'>, settings: Settings, entries: Entries): Promise<Request> {
-  const { namespace, parse, consent, lossFinder } = settings
+  return requestOf(await readObjects(kube, settings.namespace), settings, entries)
+}
+
+export async function readObjects(kube: Pick<KubeApi, 'list'>, namespace: string): Promise<ClusterObjects> {
   const lists = await Promise.all(KINDS.map(type => kube.list(type, { namespace })))
-  const cluster: ClusterObjects = {
+  return {
     configuration: lists.flat(),
     nodes: await kube.list(nodes),
     namespaces: await kube.list(namespaces),
     services: await kube.list(services),
     endpointSlices: await kube.list(endpointSlices),
   }
+}
+
+export function requestOf(
+  cluster: ClusterObjects,
+  { parse, consent, lossFinder }: Settings,
+  entries: Entries,
+): Request {
   return {
     ...entries,
     stored: cluster.configuration,

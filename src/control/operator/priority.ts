@@ -8,9 +8,9 @@ import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { ifPermitted } from './requests.ts'
 
-const SPEAKER_CLASS = 'metallb-system-speaker'
+export const SPEAKER_CLASS = 'metallb-system-speaker'
 /** It never preempts. In 0.6.0 the controllers have the class of the speakers. */
-const CONTROLLER_CLASS = 'metallb-system-controller'
+export const CONTROLLER_CLASS = 'metallb-system-controller'
 /** By the name of the workload, as with deploy/speaker-priority. */
 const CPU_REQUESTS: Readonly<Record<string, string>> = { speaker: '100m', controller: '25m', 'return-path': '25m' }
 

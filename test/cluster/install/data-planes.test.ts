@@ -1,14 +1,14 @@
 /**
- * What `npm run deploy` leaves of high availability has no warning and no alert, and clients fare no worse with it.
+ * What `metallbctl install` leaves of high availability has no warning and no alert, and clients fare no worse with it.
  * Cilium, IPVS and Talos are imitations: they have the signs by which we know them, and kube-proxy's rules forward.
  */
 import assert from 'node:assert/strict'
 import { before, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { nodes, pods, podsOf } from '../../../src/api/index.ts'
+import { configMaps, nodes, pods, podsOf } from '../../../src/api/index.ts'
+import type { Node } from '../../../src/install/objects.ts'
+import { type Evidence, fitToDataPlane, turnOffArgs } from '../../../src/install/plan/data-plane.ts'
 import { must, SERVICE_RANGE } from '../../../src/lab/index.ts'
-import type { Node } from '../../../tools/deploy/cluster.ts'
-import { type Evidence, fitToDataPlane } from '../../../tools/deploy/data-plane.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { PROMETHEUS_ACCOUNT, Prometheus } from '../../framework/deploy/prometheus.ts'
 import { eventually } from '../../framework/eventually.ts'
@@ -68,8 +68,13 @@ async function helm(...args: string[]): Promise<void> {
 }
 
 async function upgradeToFit(evidence: Partial<Evidence> = {}, installed = { highAvailability: true }): Promise<void> {
-  const state = { nodes: (await kube.list(nodes)) as Node[], pods: await kube.list(pods), ...evidence }
-  const { args } = await fitToDataPlane(kube, state, { highAvailability: true }, installed)
+  const state = {
+    nodes: (await kube.list(nodes)) as Node[],
+    pods: await kube.list(pods),
+    others: await kube.list(configMaps),
+    ...evidence,
+  }
+  const args = turnOffArgs(fitToDataPlane(state, { highAvailability: true }, installed))
   await helm('--set=highAvailability=true', ...args)
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
-import { IMPORT_SELECTOR } from '../../../tools/deploy/import.ts'
+import { IMPORT_SELECTOR } from '../../../src/install/temporary-pods.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
 import {

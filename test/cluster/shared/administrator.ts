@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
 import { ipAddressPools, l2Advertisements } from '../../../src/api/index.ts'
+import { imageArgs } from '../../../src/install/images.ts'
 import { type Output, run } from '../../../src/lab/index.ts'
-import { contentTag, imageArgs } from '../../../tools/deploy/images.ts'
+import { contentTag } from '../../../tools/deploy/images.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import {
   addressesOf,

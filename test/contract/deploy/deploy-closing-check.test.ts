@@ -1,15 +1,18 @@
-/** What the closing check of `npm run deploy` takes for the fault of the run. */
+/** What the closing check of `metallbctl install` takes for the fault of the run. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { systemClock } from '../../../src/adapters/system/clock.ts'
+import { closingCheck, judge } from '../../../src/install/carry-out/closing-check.ts'
+import { downSessionsOfUpstream } from '../../../src/install/carry-out/upstream-sessions.ts'
+import type { Cluster, Status } from '../../../src/install/cluster.ts'
+import { fakeHost } from '../../../src/testing/install/host.ts'
 import { pod, service, speakerPod, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
-import { closingCheck, judge } from '../../../tools/deploy/closing-check.ts'
-import type { Cluster, Status } from '../../../tools/deploy/cluster.ts'
-import { downSessionsOfUpstream } from '../../../tools/deploy/upstream-sessions.ts'
 
 const BASELINE = {
   served: new Map([['default/web', ['192.0.2.1']]]),
   accepted: new Set(['default/given-up']),
   failures: new Set(['session spare n1', 'session spare n2', 'speakerNotReady n2']),
+  preemptions: new Set(['old 1']),
 }
 
 const problem = (part: string, code: string, about: object, status = 'fail') => ({
@@ -45,25 +48,40 @@ for (const [what, [found, worse, old]] of Object.entries(CASES))
     assert.deepEqual(judge(BASELINE, statusWith(found), ['off']), { worse, old })
   })
 
-const clusterWith = (address: string, statuses: Status[]) =>
+const clusterWith = (address: string, statuses: Status[], events: object[] = []) =>
   ({
+    namespace: 'metallb-system',
+    get: async (..._args) => events,
     status: async () => statuses.shift() ?? statusWith(),
     downNodes: async (): Promise<string[]> => [],
     list: async _type => [withMetadata(service('web', address), { namespace: 'default' })],
   }) as Cluster
 
-test('it shows what it waits for, and ends when that works again', async t => {
-  const log = t.mock.method(console, 'log', () => {})
-  assert.deepEqual(await closingCheck(clusterWith('192.0.2.1', [statusWith(session('main', 'n1'))]), BASELINE), [])
-  assert.match(log.mock.calls.at(-1)!.arguments[0], /waiting: sessionDown \(n1\)/)
+test('it shows what it waits for, and ends when that works again', async () => {
+  const host = fakeHost()
+  assert.deepEqual(
+    await closingCheck(host, clusterWith('192.0.2.1', [statusWith(session('main', 'n1'))]), BASELINE),
+    [],
+  )
+  assert.match(host.printed.at(-1)!, /waiting: sessionDown \(n1\)/)
 })
 
-test('a changed address fails it at once', async t => {
-  t.mock.method(console, 'log', () => {})
+test('a changed address fails it at once', async () => {
   await assert.rejects(
-    closingCheck(clusterWith('192.0.2.9', []), BASELINE),
+    closingCheck(fakeHost(), clusterWith('192.0.2.9', []), BASELINE),
     /default\/web has lost its address 192.0.2.1/,
   )
+})
+
+test('a Pod that a Pod of MetalLB has preempted during the run fails it', async () => {
+  const checkWith = (uid: string, namespace: string) => {
+    const involvedObject = { namespace: 'shop', name: 'database-0' }
+    const event = { metadata: { uid, resourceVersion: '1' }, involvedObject, related: { namespace } }
+    return closingCheck(fakeHost(), clusterWith('192.0.2.1', [], [event]), BASELINE)
+  }
+  await assert.rejects(checkWith('new', 'metallb-system'), /Pod shop\/database-0 was preempted/)
+  assert.deepEqual(await checkWith('old', 'metallb-system'), [])
+  assert.deepEqual(await checkWith('new', 'batch'), [])
 })
 
 const ROUTERS = [
@@ -76,7 +94,7 @@ function sessionsOf(speaker: object, output: string) {
     list: async _type => [speaker],
     kubectl: async _args => output,
   } as Cluster
-  return downSessionsOfUpstream(cluster, ROUTERS)
+  return downSessionsOfUpstream(systemClock, cluster, ROUTERS)
 }
 
 test("in native mode, upstream's log tells which sessions are down", async () => {

@@ -1,28 +1,42 @@
-/** What `npm run deploy` decides before it changes anything. test/cluster/install/deploy*.test.ts run the command. */
+/** What `metallbctl install` decides before it changes anything. test/cluster/install/deploy*.test.ts run the command. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { OciLayout } from '../../../src/adapters/install/index.ts'
+import { exec } from '../../../src/adapters/install/programs.ts'
+import { dockerConfigFor } from '../../../src/adapters/install/pull-secret.ts'
+import { parseCommand } from '../../../src/apps/cli/command.ts'
+import { INSTALL, optionsOf } from '../../../src/apps/cli/install/flags.ts'
+import { imagesIn } from '../../../src/apps/cli/install/local-images.ts'
+import { productOf } from '../../../src/apps/cli/install/product.ts'
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
+import { requireAddresses } from '../../../src/install/carry-out/carry-out.ts'
+import { importImages } from '../../../src/install/carry-out/import.ts'
+import { waitForRollout } from '../../../src/install/carry-out/rollout.ts'
+import { shellLine } from '../../../src/install/command-lines.ts'
+import { IMAGES, pullSecretArgs } from '../../../src/install/images.ts'
+import type { Node, Workload } from '../../../src/install/objects.ts'
+import { explainForbidden } from '../../../src/install/permissions.ts'
+import {
+  checkCluster,
+  checkCpuLimits,
+  checkNodes,
+  checkProbes,
+  checkRollout,
+  type Facts,
+} from '../../../src/install/plan/checks.ts'
+import { releaseAt } from '../../../src/install/read/release.ts'
+import { defaultArgs, noLayer2Args, type Values } from '../../../src/install/values.ts'
+import type { RunOptions } from '../../../src/ports/index.ts'
+import { fakeHost } from '../../../src/testing/install/host.ts'
 import { object, peer, pool, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
-import { readAllInOne } from '../../../tools/deploy/all-in-one.ts'
-import { checkCluster, checkCpuLimits, checkNodes, checkProbes, type Facts } from '../../../tools/deploy/checks.ts'
-import type { Node } from '../../../tools/deploy/cluster.ts'
-import { requireAddresses } from '../../../tools/deploy/configuration.ts'
-import { defaultArgs, noLayer2Args, type Values } from '../../../tools/deploy/helm.ts'
-import { IMAGES } from '../../../tools/deploy/images.ts'
-import { importImages } from '../../../tools/deploy/import.ts'
-import { releaseAt } from '../../../tools/deploy/installed.ts'
-import { parseOptions } from '../../../tools/deploy/options.ts'
-import { explainForbidden } from '../../../tools/deploy/permissions.ts'
-import { type ExecOptions, exec, shellLine } from '../../../tools/deploy/programs.ts'
-import { pullSecretArgs, pullSecretFor } from '../../../tools/deploy/pull-secret.ts'
-import { checkRollout, waitForRollout } from '../../../tools/deploy/rollout.ts'
-import { LAYOUT } from '../../../tools/image/built.ts'
 import type { ImageConfig } from '../../../tools/image/dockerfile.ts'
 import { ImageLayout } from '../../../tools/image/layout.ts'
+
+const parseOptions = (args: string[], folder: string) => optionsOf(parseCommand(INSTALL, args), folder)
 
 function nodesWith({ labels = {}, annotations = {}, spec = {}, info = {}, ready = 'True' }): Node[] {
   return [1, 2, 3].map(number => ({
@@ -54,6 +68,7 @@ const HEALTHY: Facts = {
   workloads: [],
   pools: [],
   addressPools: [],
+  others: [],
 }
 
 const served = (annotations = {}) => [
@@ -135,8 +150,8 @@ test("a speaker's CPU limit below 100m gets a note", () => {
 })
 
 test('the run that turns on keeping connections warns that its probes can shut a switch port', () => {
-  const plain = readAllInOne('native')
-  const keeping = readAllInOne('native-high-availability')
+  const plain = productOf().manifests('native')
+  const keeping = productOf().manifests('native-high-availability')
   assert.match([...checkProbes(keeping, plain)][0]!.message, /192\.0\.0\.8.*shut the port.*enabled=false/)
   assert.deepEqual([...checkProbes(plain, [])], [])
   assert.deepEqual([...checkProbes(keeping, keeping)], [])
@@ -152,7 +167,7 @@ test('a rollout that would wait for a dead node is refused', () => {
 test('a rollout deletes the Pod of a node that is off, but no Pod that is ready', async () => {
   const isServing = { off: 'False', 'without-cni': 'True', healthy: 'False' }
   const items = Object.entries(isServing).map(([nodeName, status]) => ({
-    metadata: { name: `speaker-${nodeName}` },
+    metadata: { name: `speaker-${nodeName}`, labels: { component: 'speaker' } },
     spec: { nodeName },
     status: { conditions: [{ type: 'Ready', status }] },
   }))
@@ -160,39 +175,40 @@ test('a rollout deletes the Pod of a node that is off, but no Pod that is ready'
   const kubectl = async ([verb, target]: readonly string[]) => {
     if (verb === 'rollout' && deletions.length === 0) throw new Error('timed out')
     if (verb === 'delete') deletions.push(target!)
-    return JSON.stringify({ items })
+    return ''
   }
   const spec = { selector: { matchLabels: { component: 'speaker' } } }
   const objects = [{ kind: 'DaemonSet', metadata: { name: 'speaker' }, spec }]
-  await waitForRollout({ kubectl, downNodes: async () => ['off', 'without-cni'] }, objects, 3)
+  const cluster = { kubectl, get: async () => items as never[], downNodes: async () => ['off', 'without-cni'] }
+  await waitForRollout(fakeHost(), cluster, objects as unknown as Workload[], 3)
   assert.deepEqual(deletions, ['pod/speaker-off'])
 })
 
 test('each node gets the images of its architecture, through the named busybox and its own ctr', async t => {
-  const checkout = process.cwd()
   const dir = mkdtempSync(join(tmpdir(), 'import-'))
-  process.chdir(dir)
-  t.after(() => {
-    process.chdir(checkout)
-    rmSync(dir, { recursive: true })
-  })
-  const layout = new ImageLayout(LAYOUT, new Date(0))
+  t.after(() => rmSync(dir, { recursive: true }))
+  const layout = new ImageLayout(dir, new Date(0))
   for (const name of IMAGES) layout.addImage(name, {} as ImageConfig, new Map(Object.entries({ amd64: [], arm64: [] })))
   layout.finish()
   const imports: string[] = []
-  const kubectl = async (args: readonly string[], { input }: ExecOptions = {}) => {
+  const kubectl = async (args: readonly string[], { input }: RunOptions = {}) => {
     if (args[0] === 'create') {
       const { nodeName, containers } = JSON.parse(String(input)).spec
       assert.equal(containers[0].image, 'mirror/busybox')
       return nodeName
     }
-    const architectures = new Set(String(input).match(/(?<="architecture":")\w+/g))
+    const architectures = new Set(
+      Buffer.from(input ?? '')
+        .toString()
+        .match(/(?<="architecture":")\w+/g),
+    )
     if (args.includes('import')) imports.push(`${args[2]} ${[...architectures]} ${args.at(-4)}`)
     return ''
   }
   const nodes = [nodesWith({ info: { architecture: 'amd64' } })[0]!, k3s('agent --data-dir /data')[1]!]
-  const settings = { tag: '1', installedTag: undefined, importImage: 'mirror/busybox' }
-  await importImages({ kubectl, downNodes: async () => [] }, nodes, settings)
+  const settings = { tag: '1', installedTag: undefined, importImage: 'mirror/busybox', ctrScript: '' }
+  const host = { ...fakeHost(), images: imagesIn(new OciLayout(dir), '1', false) }
+  await importImages(host, { kubectl, downNodes: async () => [] }, nodes, settings)
   assert.deepEqual(imports, ['node1 amd64 /var/lib/rancher/k3s', 'node2 arm64 /data'])
 })
 
@@ -252,7 +268,7 @@ test('a release stays its own without its values, but not with other images or a
   const after = (values: Values, chart = 'metallb-0.3.0') => {
     const current = { revision: 2, status: 'deployed', chart }
     const history = [{ revision: 1, status: 'superseded', chart: 'metallb-0.3.0' }, current]
-    return releaseAt(current, history, async revision => (revision === 1 ? own : values))
+    return releaseAt(current, history, async revision => (revision === 1 ? own : values), '0.3.0')
   }
   const images = { registry: 'example.com', tag }
   assert.deepEqual(await after(own), { values: own, images })
@@ -297,7 +313,7 @@ test('a pull secret has the login of one registry, from a file or a credential h
   writeFileSync(file, JSON.stringify({ auths: { one: { auth: btoa('me:one') }, two: {} }, credsStore: 'test' }))
   for (const host of ['one', 'two']) {
     const config = JSON.stringify({ auths: { [host]: { auth: btoa(`me:${host}`) } } })
-    assert.partialDeepStrictEqual(await pullSecretFor(host, [file]), { data: { '.dockerconfigjson': btoa(config) } })
+    assert.equal(await dockerConfigFor(host, [file]), btoa(config))
   }
-  await assert.rejects(pullSecretFor('three', [file]), /no login for three/)
+  await assert.rejects(dockerConfigFor('three', [file]), /no login for three/)
 })

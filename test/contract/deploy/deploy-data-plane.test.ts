@@ -1,10 +1,9 @@
-/** What `npm run deploy` leaves out of high availability. */
+/** What `metallbctl install` leaves out of high availability. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { KubeObject, ResourceType } from '../../../src/core/kubernetes/object.ts'
-import type { ListOptions } from '../../../src/ports/index.ts'
-import { type Evidence, fitToDataPlane } from '../../../tools/deploy/data-plane.ts'
-import type { Values } from '../../../tools/deploy/helm.ts'
+import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
+import { type Evidence, fitToDataPlane, turnOffArgs } from '../../../src/install/plan/data-plane.ts'
+import type { Values } from '../../../src/install/values.ts'
 
 interface Scene extends Partial<Evidence> {
   readonly objects?: readonly (KubeObject & { data?: object; spec?: object })[]
@@ -40,19 +39,14 @@ function k3sWith(...args: string[]): Scene {
   return { nodes: [node('node1', 'Debian', { 'k3s.io/node-args': JSON.stringify(['server', ...args]) })] }
 }
 
-async function fit(
+function fit(
   { objects = [], ...evidence }: Scene,
   values: Values = {},
   installed: Values = { highAvailability: true },
 ) {
-  const list = async <T extends KubeObject>(type: ResourceType<T>, { namespace }: ListOptions = {}) =>
-    objects.filter(({ kind, metadata }) => kind === type.kind && metadata.namespace === namespace) as T[]
-  const { args, findings } = await fitToDataPlane(
-    { list },
-    { nodes: [node('node1')], pods: [], ...evidence },
-    { highAvailability: true, ...values },
-    installed,
-  )
+  const all = { nodes: [node('node1')], pods: [], others: objects, ...evidence }
+  const result = fitToDataPlane(all, { highAvailability: true, ...values }, installed)
+  const [args, { findings }] = [turnOffArgs(result), result]
   return { args, text: findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n') }
 }
 
@@ -83,33 +77,33 @@ const CASES: Record<string, [Scene, string[], RegExp]> = {
 }
 
 for (const [name, [scene, expectedArgs, expectedText]] of Object.entries(CASES))
-  test(`high availability with ${name}`, async () => {
-    const { args, text } = await fit(scene)
+  test(`high availability with ${name}`, () => {
+    const { args, text } = fit(scene)
     assert.deepEqual(args, expectedArgs)
     assert.match(text, expectedText)
   })
 
-test('a new release that cannot keep connections fails back, unless the user chooses otherwise', async () => {
-  const { args, text } = await fit(IPVS, {}, {})
+test('a new release that cannot keep connections fails back, unless the user chooses otherwise', () => {
+  const { args, text } = fit(IPVS, {}, {})
   assert.deepEqual(args, [...NO_AGENT, '--set', 'controller.flags.no-fail-back=false'])
   assert.doesNotMatch(text, /no fail-back/)
-  assert.deepEqual((await fit(IPVS, { controller: { flags: { 'no-fail-back': true } } }, {})).args, NO_AGENT)
-  assert.deepEqual((await fit(calico(true), {}, {})).args, NO_AVOIDING)
+  assert.deepEqual(fit(IPVS, { controller: { flags: { 'no-fail-back': true } } }, {}).args, NO_AGENT)
+  assert.deepEqual(fit(calico(true), {}, {}).args, NO_AVOIDING)
 })
 
-test('a second run sets nothing, and says the same', async () => {
+test('a second run sets nothing, and says the same', () => {
   const stored = { keepConnections: { enabled: false }, avoidDeadNodes: { enabled: false } }
-  assert.deepEqual(await fit(IPVS, stored), { args: [], text: (await fit(IPVS)).text })
+  assert.deepEqual(fit(IPVS, stored), { args: [], text: fit(IPVS).text })
 })
 
-test('an option that the user has turned on stays on with a warning, and an empty one does not', async () => {
-  const { args, text } = await fit(IPVS, { keepConnections: { enabled: true }, avoidDeadNodes: { enabled: null } })
+test('an option that the user has turned on stays on with a warning, and an empty one does not', () => {
+  const { args, text } = fit(IPVS, { keepConnections: { enabled: true }, avoidDeadNodes: { enabled: null } })
   assert.deepEqual(args, NO_AVOIDING)
   assert.match(text, /^warning: keeping connections cannot work, .*--set keepConnections.enabled=false/)
 })
 
-test('options that the user has turned off are not said to remain', async () => {
-  const { text } = await fit(TALOS, {
+test('options that the user has turned off are not said to remain', () => {
+  const { text } = fit(TALOS, {
     avoidDeadNodes: { enabled: false },
     fastEndpointRemoval: { enabled: false },
     controller: { flags: { 'no-fail-back': false } },
@@ -117,6 +111,6 @@ test('options that the user has turned off are not said to remain', async () => 
   assert.match(text, /remains: the failover of addresses \(/)
 })
 
-test('without high availability, nothing is left out', async () => {
-  assert.deepEqual(await fit(IPVS, { highAvailability: false }), { args: [], text: '' })
+test('without high availability, nothing is left out', () => {
+  assert.deepEqual(fit(IPVS, { highAvailability: false }), { args: [], text: '' })
 })

@@ -1,23 +1,25 @@
-/** How `npm run deploy` reads upstream's installations. The tests on real Kubernetes switch them. */
+/** How `metallbctl install` reads upstream's installations. The tests on real Kubernetes switch them. */
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
-import { adviceFor } from '../../../tools/deploy/advice.ts'
-import type { Cluster } from '../../../tools/deploy/cluster.ts'
-import { defaultArgs } from '../../../tools/deploy/helm.ts'
-import { isSubchart } from '../../../tools/deploy/installed.ts'
-import { managerOf } from '../../../tools/deploy/managers.ts'
-import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from '../../../tools/deploy/manifests.ts'
-import { findRunning, isWorkload, type Running } from '../../../tools/deploy/running.ts'
-import { availabilityOf } from '../../../tools/deploy/switch.ts'
+import { productOf } from '../../../src/apps/cli/install/product.ts'
+import { adviceFor } from '../../../src/install/plan/advice.ts'
+import { managerOf } from '../../../src/install/plan/managers.ts'
+import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from '../../../src/install/plan/manifests.ts'
+import { availabilityOf } from '../../../src/install/plan/switch.ts'
+import { isSubchart } from '../../../src/install/read/release.ts'
+import { findRunning, isWorkload, type Running } from '../../../src/install/running.ts'
+import { defaultArgs } from '../../../src/install/values.ts'
 import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 
+const WORKLOADS = ['controller', 'speaker', 'return-path']
+const product = productOf()
 const ADDITIONS = {
   images: { registry: 'example.com:5000', tag: '1-deploy.abc' },
   values: {},
   pullSecret: 'login',
   nodeCount: 3,
-  hasPodPolicies: false,
+  withoutPriority: [],
 }
 
 function upstream(...file: Parameters<typeof readUpstream>): Running {
@@ -49,14 +51,17 @@ describe("upstream's installations", needsUpstream(), () => {
     const own = { env: [{ name: 'METALLB_ML_BIND_PORT', value: '7000' }], resources: { limits: { memory: '1Gi' } } }
     pod.nodeSelector = { edge: 'true' }
     Object.assign(pod.containers[0]!, own).args!.push('--lb-class=lan')
-    const objects = manifestsFor(running, ADDITIONS)
+    const objects = manifestsFor(product, running, ADDITIONS)
     assert.ok(!objects.some(({ metadata }) => metadata.name === 'metallb-excludel2'))
     const switched = findRunning(objects.filter(isWorkload))!
     const { spec } = switched.main.spec.template
     assert.deepEqual(spec.containers[0]!.args, ['--port=9120', '--log-level=info', '--lb-class=lan'])
     assert.partialDeepStrictEqual(spec, { nodeSelector: { edge: 'true' }, containers: [own] })
     assert.deepEqual([isOwn(running), isOwn(switched), switched.images], [false, true, ADDITIONS.images])
-    const later = manifestsFor(switched, { ...ADDITIONS, images: { ...ADDITIONS.images, tag: '2-deploy.abc' } })
+    const later = manifestsFor(product, switched, {
+      ...ADDITIONS,
+      images: { ...ADDITIONS.images, tag: '2-deploy.abc' },
+    })
     assert.deepEqual(
       JSON.parse(JSON.stringify(later).replaceAll(':2-deploy', ':1-deploy')),
       JSON.parse(JSON.stringify(objects)),
@@ -66,35 +71,35 @@ describe("upstream's installations", needsUpstream(), () => {
   for (const mode of ['frr', 'frr-k8s'] as const)
     test(`manifests keep ${mode} mode, and no placeholder image remains`, () => {
       const running = upstream(`metallb-${mode}.yaml`)
-      assert.equal(obstacleIn(running), undefined)
-      const workloads = manifestsFor(running, ADDITIONS).filter(isWorkload)
+      assert.equal(obstacleIn(product, running), undefined)
+      const workloads = manifestsFor(product, running, ADDITIONS).filter(isWorkload)
       assert.equal(findRunning(workloads)!.bgpMode, mode)
       assert.doesNotMatch(JSON.stringify(workloads), /metallb-ts\//)
     })
 
   test('manifests with other names or containers are left alone', () => {
     const rendered = upstream('chart-rendered.yaml')
-    assert.equal(obstacleIn(rendered), 'there is no Deployment controller')
+    assert.equal(obstacleIn(product, rendered), 'there is no Deployment controller')
     const running = upstream('metallb-native.yaml')
     running.main.spec.template.spec.containers.push({ name: 'proxy', image: 'proxy' })
-    assert.equal(obstacleIn(running), 'DaemonSet speaker has the container proxy')
+    assert.equal(obstacleIn(product, running), 'DaemonSet speaker has the container proxy')
   })
 
   test('Pods get a CPU request and our class, unless they have CPU settings or the namespace could refuse them', () => {
     const running = upstream('metallb-native.yaml')
     const limited = { limits: { cpu: '10m' } }
     Object.assign(running.main.spec.template.spec.containers[0]!, { resources: limited })
-    const settingsWith = (hasPodPolicies: boolean) =>
-      manifestsFor(running, { ...ADDITIONS, values: { highAvailability: true }, hasPodPolicies })
+    const settingsWith = (withoutPriority: string[]) =>
+      manifestsFor(product, running, { ...ADDITIONS, values: { highAvailability: true }, withoutPriority })
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     const [className, request] = ['metallb-system-speaker', { requests: { cpu: '25m' } }]
-    assert.deepEqual(settingsWith(false), [
+    assert.deepEqual(settingsWith([]), [
       ['metallb-system-controller', request],
       [className, limited],
       [className, request],
     ])
-    assert.deepEqual(settingsWith(true), [
+    assert.deepEqual(settingsWith(WORKLOADS), [
       [undefined, undefined],
       [undefined, limited],
       [undefined, undefined],
@@ -103,9 +108,13 @@ describe("upstream's installations", needsUpstream(), () => {
 
   test('a class and a request that the user has removed stay away, but an installation of 0.5.0 gets them', () => {
     const settingsAfter = (tag: string, removesThem: boolean) => {
-      const first = { ...ADDITIONS, images: { ...ADDITIONS.images, tag }, hasPodPolicies: removesThem }
-      const running = findRunning(manifestsFor(upstream('metallb-native.yaml'), first).filter(isWorkload))!
-      return manifestsFor(running, { ...ADDITIONS, values: { highAvailability: true } })
+      const first = {
+        ...ADDITIONS,
+        images: { ...ADDITIONS.images, tag },
+        withoutPriority: removesThem ? WORKLOADS : [],
+      }
+      const running = findRunning(manifestsFor(product, upstream('metallb-native.yaml'), first).filter(isWorkload))!
+      return manifestsFor(product, running, { ...ADDITIONS, values: { highAvailability: true } })
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     }
@@ -120,7 +129,7 @@ describe("upstream's installations", needsUpstream(), () => {
 
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {
     const runWith = (running: Running, values: object) =>
-      findRunning(manifestsFor(running, { ...ADDITIONS, values }).filter(isWorkload))!
+      findRunning(manifestsFor(product, running, { ...ADDITIONS, values }).filter(isWorkload))!
     const argsOf = ({ workloads }: Running) =>
       JSON.stringify(workloads)
         .match(/"--[^"]*/g)!
@@ -136,7 +145,7 @@ describe("upstream's installations", needsUpstream(), () => {
       nodeSelector: { edge: 'true' },
       containers: [{ name: 'return-path', image: 'example.com:5000/speaker:1-deploy.abc' }],
     })
-    assert.equal(obstacleIn(available), undefined)
+    assert.equal(obstacleIn(product, available), undefined)
     assert.equal(argsOf(runWith(available, storedValues(available))), argsOf(available))
 
     const withoutKeeping = runWith(available, { highAvailability: true, keepConnections: { enabled: false } })
@@ -144,37 +153,39 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.doesNotMatch(argsOf(withoutKeeping), /keep-connections/)
     const off = { highAvailability: false }
     assert.equal(argsOf(runWith(available, off)), argsOf(switched).replace('=4s', '=400ms'))
-    assert.ok(outdatedObjects(available, off).some(({ kind }) => kind === 'DaemonSet'))
+    assert.ok(outdatedObjects(product, available, off).some(({ kind }) => kind === 'DaemonSet'))
   })
 
-  test('other managers are recognized', async () => {
+  test('other managers are recognized', () => {
     const running = upstream('metallb-native.yaml')
-    const charts: Record<string, object[]> = {
-      HelmChart: [{ metadata: { name: 'of-k3s' } }],
-      Chart: [
-        { metadata: { name: 'k0s-addon-chart-a' }, spec: { releaseName: 'of-k0s', namespace: 'metallb-system' } },
-      ],
-    }
-    const cluster = { list: async ({ kind }) => charts[kind] } as Pick<Cluster, 'list'>
-    const managerWith = async (fields: object, release = 'lb') => {
+    const charts = [
+      { kind: 'HelmChart', metadata: { name: 'of-k3s' } },
+      {
+        kind: 'Chart',
+        metadata: { name: 'k0s-addon-chart-a' },
+        spec: { releaseName: 'of-k0s', namespace: 'metallb-system' },
+      },
+    ]
+    const managerWith = (fields: object, release = 'lb') => {
       const main = { ...running.main, metadata: { name: 'speaker', ...fields } }
-      return (await managerOf({ ...running, release, main }, cluster))?.name
+      return managerOf({ ...running, release, main }, charts)?.name
     }
     const inventory = (name: string) => ({ annotations: { 'config.k8s.io/owning-inventory': name } })
-    assert.equal(await managerWith({ managedFields: [{ manager: 'helm' }] }), undefined)
-    assert.equal(await managerWith({ managedFields: [{ manager: 'argocd-controller' }] }), 'Argo CD')
-    assert.equal(await managerWith({ annotations: { 'argocd.argoproj.io/tracking-id': 'lb' } }), 'Argo CD')
-    assert.equal(await managerWith({ labels: { 'helm.toolkit.fluxcd.io/name': 'lb' } }), 'Flux')
-    assert.equal(await managerWith({ ownerReferences: [{ kind: 'MetalLB' }] }), 'an operator')
-    assert.equal(await managerWith(inventory('talos-bootstrap-manifests-inventory')), 'Talos')
-    assert.equal(await managerWith({ managedFields: [{ manager: 'talos' }] }), 'Talos')
-    assert.equal(await managerWith(inventory('of-kpt')), 'the owner of the inventory of-kpt')
-    assert.equal(await managerWith({}, 'of-k3s'), 'the HelmChart of-k3s')
-    assert.equal(await managerWith({}, 'of-k0s'), 'k0s (Chart k0s-addon-chart-a)')
+    assert.equal(managerWith({ managedFields: [{ manager: 'helm' }] }), undefined)
+    assert.equal(managerWith({ managedFields: [{ manager: 'argocd-controller' }] }), 'Argo CD')
+    assert.equal(managerWith({ annotations: { 'argocd.argoproj.io/tracking-id': 'lb' } }), 'Argo CD')
+    assert.equal(managerWith({ labels: { 'helm.toolkit.fluxcd.io/name': 'lb' } }), 'Flux')
+    assert.equal(managerWith({ ownerReferences: [{ kind: 'MetalLB' }] }), 'an operator')
+    assert.equal(managerWith(inventory('talos-bootstrap-manifests-inventory')), 'Talos')
+    assert.equal(managerWith({ managedFields: [{ manager: 'talos' }] }), 'Talos')
+    assert.equal(managerWith(inventory('of-kpt')), 'the owner of the inventory of-kpt')
+    assert.equal(managerWith({}, 'of-k3s'), 'the HelmChart of-k3s')
+    assert.equal(managerWith({}, 'of-k0s'), 'k0s (Chart k0s-addon-chart-a)')
   })
 
+  const ADVISED = { registry: 'example.com', tag: 'TAG' }
   const documentsFor = (running: Running, kind?: 'talos' | 'k0s') =>
-    parseAllDocuments(adviceFor(running, 'example.com', kind).yaml.join('\n')).map(document => document.toJS())
+    parseAllDocuments(adviceFor(running, ADVISED, kind).yaml.join('\n')).map(document => document.toJS())
   const IMAGE_VALUES = { speaker: { image: { repository: 'example.com/speaker', tag: 'TAG' } } }
 
   test('the advice names a newer release only for Pods that cannot run our images', () => {
@@ -198,7 +209,7 @@ describe("upstream's installations", needsUpstream(), () => {
       { cluster: { inlineManifests: [{ name: 'metallb' }] } },
     ])
     for (const kind of ['talos', 'k0s'] as const)
-      assert.match(adviceFor(chart, 'example.com', kind).remarks.join(), /Do not remove .* all pools/)
+      assert.match(adviceFor(chart, ADVISED, kind).remarks.join(), /Do not remove .* all pools/)
   })
 })
 

@@ -4,11 +4,12 @@ import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, wr
 import { join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { parse } from 'yaml'
+import { Registry } from '../../../src/adapters/install/index.ts'
 import { START_FLAGS } from '../../../src/adapters/system/node-flags.ts'
 import { must, type Output, run } from '../../../src/lab/index.ts'
 import { commandOf } from '../../../tools/image/layers.ts'
 import { parseOptions } from '../../../tools/release/options.ts'
-import { Registry } from '../../../tools/release/registry.ts'
+import { refuseChanges } from '../../../tools/release/registry.ts'
 import { IMAGES, imageRoot, OWN, whyNoImages } from '../../framework/deploy/image-root.ts'
 import { DOCKER_REGISTRY, KUBERNETES, RELEASE_TOOLS } from '../../framework/programs.ts'
 import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
@@ -151,8 +152,8 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
   test('a version may be pushed again, but not with other contents', async () => {
     const target = new Registry(parseOptions(['--registry', registry, '--plain-http'], dir), version)
     const [, digest = ''] = read('digests.txt').match(/\/speaker:\S+@(\S+)/)!
-    await target.refuseChanges(new Map([['speaker', digest]]))
-    await assert.rejects(target.refuseChanges(new Map([['controller', digest]])), /exists with other contents/)
+    await refuseChanges(target, new Map([['speaker', digest]]))
+    await assert.rejects(refuseChanges(target, new Map([['controller', digest]])), /exists with other contents/)
   })
 
   test('mistakes are named before anything is built', async () => {

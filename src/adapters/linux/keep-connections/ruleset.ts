@@ -3,7 +3,7 @@
  * and next hops change often, so the rules look them up in sets and maps, and need not be rewritten.
  */
 import { addressBytes, BITS, type Family, parseAddress } from '../../../core/ip/index.ts'
-import type { PassingEvent } from '../../../ports/index.ts'
+import { type PassingEvent, PROBE_SOURCES } from '../../../ports/index.ts'
 import {
   ECHO_ADDRESS_OFFSET,
   EVIDENCE_MS,
@@ -50,12 +50,6 @@ const OUT_OF_WINDOW_TTL = START_TTL - MAX_HOPS
 const TIME_WAIT_MS = 120_000
 /** A message that arrives with this TTL has crossed no router (RFC 5082). */
 export const ON_LINK_TTL = 255
-
-/**
- * A passed packet keeps the client's source address, and some networks drop such packets as spoofed. To find that out,
- * probes have a foreign source too. These addresses belong to no host (RFC 7600 section 4.8, RFC 6666).
- */
-export const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
 
 /** After conntrack (-200), and before the return path (-140) and kube-proxy's DNAT (-100). */
 const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority: -150 } as const

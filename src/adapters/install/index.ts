@@ -1,0 +1,7 @@
+export { BundledFiles, CHARTS, CTR_SCRIPT, manifestsFile, packFiles } from './bundled-files.ts'
+export { clusterPrograms } from './cluster-programs.ts'
+export { resolveKubeconfig } from './kubeconfig.ts'
+export { blobPath, type Descriptor, NAME_ANNOTATION, OciLayout } from './oci-layout.ts'
+export { catchInterruptions, interruption, requireProgram } from './programs.ts'
+export { Registry, registries } from './registry.ts'
+export { step, terminal } from './terminal.ts'

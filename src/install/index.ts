@@ -1,0 +1,5 @@
+export { IMAGES, type ImageSource, localTag } from './images.ts'
+export { install, NOTHING_CHANGED } from './install.ts'
+export { isRegistry, type Options, parseRegistry, poolEntryOf } from './options.ts'
+export type { Product } from './request.ts'
+export { IMPORT_IMAGE } from './temporary-pods.ts'

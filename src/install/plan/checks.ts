@@ -1,0 +1,189 @@
+/** What would keep MetalLB from serving in this cluster. These checks run before the build. */
+import { parseNode } from '../../api/index.ts'
+import { isFromValues } from '../../control/configure/index.ts'
+import { formatWithHint } from '../../core/config/index.ts'
+import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains } from '../../core/ip/index.ts'
+import type { DataPlane } from '../../core/kubernetes/data-plane.ts'
+import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
+import { EXCLUDE_LABEL, handlesClass } from '../../core/kubernetes/service.ts'
+import { hasAddressOfMetallb } from '../../inspect/plan/index.ts'
+import { containerOf } from '../../inspect/source/index.ts'
+import { check } from '../../inspect/validate/index.ts'
+import { PROBE_SOURCES } from '../../ports/index.ts'
+import { error, type Finding, note, warning } from '../finding.ts'
+import { ARCHITECTURES } from '../images.ts'
+import { runsServiceLb } from '../k3s.ts'
+import { isReady, millicoresOf, type Node } from '../objects.ts'
+import { isComponent, isRolling, isWorkload, NAMESPACE, podOf } from '../running.ts'
+import type { Values } from '../values.ts'
+import { AGENT_OPTIONS, flagNameOf } from './high-availability.ts'
+import type { ClusterState } from './observation.ts'
+
+export interface Facts extends ClusterState {
+  /** The values that the user has given, now or earlier. */
+  readonly values: Values
+  /** The pools, advertisements and peers that the chart makes of them. */
+  readonly configuration: readonly KubeObject[]
+  /** Those that the cluster has now, whoever made them. */
+  readonly stored: readonly KubeObject[]
+  readonly dataPlane?: DataPlane
+}
+
+/** Nodes do not report the length of their prefix. */
+const USUAL_PREFIX_LENGTH = { ipv4: 24, ipv6: 64 }
+
+const MIN_MILLICORES = 100
+
+export function checkCluster(facts: Facts): Finding[] {
+  const checks = [checkPlacement, checkOtherLoadBalancer, checkKubeProxy, checkConfiguration, checkNetwork]
+  return checks.flatMap(findingsOf => [...findingsOf(facts)])
+}
+
+/** Whether the nodes can get the images. */
+export function* checkNodes(nodes: readonly Node[], registry: string | undefined): Iterable<Finding> {
+  if (!nodes.some(isReady)) yield error('no node is ready')
+  for (const { metadata } of nodes.filter(node => !isReady(node)))
+    yield warning(`${metadata.name} is not ready, and is skipped`)
+  for (const node of nodes.filter(isReady)) {
+    const { metadata, status } = node
+    const { architecture, osImage, containerRuntimeVersion: runtime } = status.nodeInfo
+    if (!ARCHITECTURES.includes(architecture))
+      yield error(`${metadata.name} is ${architecture}, for which there is no image`)
+    if (registry === undefined && needsRegistry(node))
+      yield error(`${metadata.name} (${osImage}, ${runtime}) has no ctr that could import images: add --registry`)
+  }
+}
+
+export function needsRegistry({ status: { nodeInfo } }: Node): boolean {
+  return nodeInfo.osImage.startsWith('Talos') || !nodeInfo.containerRuntimeVersion.startsWith('containerd:')
+}
+
+export function* checkRollout(objects: readonly KubeObject[], nodes: readonly Node[]): Iterable<Finding> {
+  const down = nodes.find(node => !isReady(node))?.metadata.name
+  for (const workload of objects.filter(isWorkload).filter(({ kind }) => kind === 'DaemonSet')) {
+    const { name } = workload.metadata
+    const toleratesAll = workload.spec.template.spec.tolerations?.some(
+      ({ key, effect }) => !key && (!effect || effect === 'NoSchedule'),
+    )
+    if (!isRolling(workload)) yield warning(`${name} has the update strategy OnDelete: replace its Pods yourself`)
+    else if (down && toleratesAll)
+      yield error(
+        `${name} tolerates every taint, so its rollout would wait for ${down}: ` +
+          'repair or delete that node. For a new node, --images-only is enough',
+      )
+  }
+}
+
+/** A limit that suits upstream's Go programs can be too low for the start of Node.js. */
+export function* checkCpuLimits(objects: readonly KubeObject[]): Iterable<Finding> {
+  for (const workload of objects.filter(isWorkload).filter(object => isComponent(object, 'speaker'))) {
+    const limit = containerOf(podOf(workload))?.resources?.limits?.cpu
+    if (limit !== undefined && millicoresOf(limit) < MIN_MILLICORES)
+      yield note(
+        `the speakers keep their CPU limit of ${limit}, which delays their first announcement after a start, ` +
+          `with 25m by a minute. Raise it to at least ${MIN_MILLICORES}m`,
+      )
+  }
+}
+
+/** Warns in the run that turns keeping connections on, because the harm comes with the first probe. */
+export function* checkProbes(objects: readonly KubeObject[], running: readonly KubeObject[]): Iterable<Finding> {
+  if (objects.some(keepsConnections) && !running.some(keepsConnections))
+    yield warning(
+      `keeping connections sends probes with the foreign source address ${PROBE_SOURCES.ipv4}. ` +
+        'A switch with IP source guard or port security can shut the port for them. ' +
+        'On such a network, add --set keepConnections.enabled=false',
+    )
+}
+
+function keepsConnections(object: KubeObject): boolean {
+  const args = isWorkload(object) ? object.spec.template.spec.containers.flatMap(({ args = [] }) => args) : []
+  return args.map(flagNameOf).includes(AGENT_OPTIONS.keepConnections)
+}
+
+function* checkPlacement({ nodes, values: { controller, speaker, highAvailability } }: Facts): Iterable<Finding> {
+  if (!speaker?.ignoreExcludeLB && nodes.every(({ metadata: { labels = {} } }) => EXCLUDE_LABEL in labels))
+    yield error(
+      `all nodes have the label ${EXCLUDE_LABEL}, so none would announce: ` +
+        'remove it, or add --set speaker.ignoreExcludeLB=true',
+    )
+  const areTainted = nodes.every(({ spec }) => spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule'))
+  if (areTainted && !controller?.tolerations?.length)
+    yield error('all nodes have a taint, so the controller would not start: remove one, or set controller.tolerations')
+  if (nodes.length === 1) yield note('with one node, there is no failover')
+  if (nodes.length === 2 && highAvailability) yield note('fast endpoint removal needs three nodes')
+  if (nodes.length > 1 && controller?.replicas === 1)
+    yield note('only one controller runs: for a standby, add --set controller.replicas=2')
+}
+
+function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, values }: Facts): Iterable<Finding> {
+  if (values.loadBalancerClass) return
+  const remedy =
+    'turn it off (k3s: --disable=servicelb), or set loadBalancerClass ' +
+    '(docs/guide/pools.md#beside-another-load-balancer)'
+  const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
+  const service = services.find(
+    one =>
+      handlesClass(one.spec ?? {}, '') &&
+      one.status?.loadBalancer?.ingress?.length &&
+      !hasAddressOfMetallb(one, [...pools, ...addressPools], ''),
+  )
+  const server = nodes.filter(isReady).find(runsServiceLb)
+  if (pod) yield error(`another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)
+  else if (server) yield error(`k3s runs its own load balancer on ${server.metadata.name}: ${remedy}`)
+  else if (service)
+    yield warning(
+      `Service ${objectKey(service.metadata)} has an address of another load balancer, and may lose it. ` +
+        `If that one still runs, ${remedy}`,
+    )
+}
+
+function* checkKubeProxy({ kubeProxy, configuration, dataPlane }: Facts): Iterable<Finding> {
+  if (dataPlane?.kind === 'replaced') return
+  if (kubeProxy === undefined)
+    yield note("kube-proxy's settings are not known. In IPVS mode, it needs ipvs.strictARP: true")
+  if (kubeProxy?.mode !== 'ipvs') return
+  if (!kubeProxy.ipvs?.strictARP && configuration.some(({ kind }) => kind === 'L2Advertisement'))
+    yield error(
+      'kube-proxy runs in IPVS mode without strictARP, so every node would answer ARP: ' +
+        'set ipvs.strictARP: true in the ConfigMap kube-system/kube-proxy, and restart kube-proxy',
+    )
+}
+
+/** The checks of `metallbctl validate`, for the entries of the values among the objects that were made by hand. */
+function* checkConfiguration({ configuration, stored, nodes, pools }: Facts): Iterable<Finding> {
+  if (pools.length === 0 && !configuration.some(({ kind }) => kind === 'IPAddressPool'))
+    yield warning('there is no pool: add --addresses, unless you create pools yourself')
+  const byHand = stored.filter(object => !isFromValues(object))
+  const objects = [...configuration, ...byHand, ...nodes].map(object => ({ object }))
+  const namespace = configuration[0]?.metadata.namespace ?? NAMESPACE
+  // These are only warnings, because the preview of the chart's Job has refused what cannot be applied.
+  for (const problem of check(objects, { namespace, unread: ['Secret'] }).problems)
+    if (configuration.some(({ kind, metadata }) => kind === problem.kind && metadata.name === problem.name))
+      yield warning(formatWithHint(problem))
+}
+
+function* checkNetwork({ nodes, values, configuration }: Facts): Iterable<Finding> {
+  const usesLayer2 = configuration.some(
+    ({ kind, metadata }) => kind === 'L2Advertisement' && metadata.name === 'default',
+  )
+  const prefixes = nodes
+    .flatMap(node => parseNode(node).addresses)
+    .map(address => prefixOf(address, USUAL_PREFIX_LENGTH[address.family]))
+  const networks = prefixes.map(prefixRange)
+  const names = [...new Set(prefixes.map(formatPrefix))].join(', ')
+  for (const entry of values.addresses ?? []) {
+    const parsed = parseAddressEntry(entry)
+    if ('error' in parsed) {
+      yield error(`addresses: ${parsed.error}`)
+      continue
+    }
+    const { family, first, last } = parsed.range
+    const outside = [first, last].filter(value => !networks.some(network => rangeContains(network, { family, value })))
+    if (usesLayer2 && outside.length > 0)
+      yield warning(
+        `${entry} seems to ${outside.length === 1 ? 'reach' : 'be'} outside the nodes' network (${names}). ` +
+          'Layer 2 works only within that network.',
+      )
+  }
+}

@@ -1,0 +1,212 @@
+/** Takes over an installation from upstream's manifests by applying ours, and upgrades it in later runs. */
+import { WEBHOOK_CONFIGURATION } from '../../api/index.ts'
+import { warningsOf } from '../../control/configure/index.ts'
+import { POD_POLICIES } from '../../control/operator/index.ts'
+import { isFields } from '../../core/collections/fields.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { isFlagOn, settingOf } from '../../inspect/source/index.ts'
+import { linesFor } from '../command-lines.ts'
+import { type Finding, note, warning } from '../finding.ts'
+import { type DeployedImages, PULL_SECRET } from '../images.ts'
+import { isSameObject, ofType, titleOf } from '../objects.ts'
+import type { Request } from '../request.ts'
+import { isComponent, isWorkload, podOf, type Running } from '../running.ts'
+import { type Values, withValue } from '../values.ts'
+import type { Change, Verb } from './change.ts'
+import { checkCluster } from './checks.ts'
+import { previewConfiguration } from './configuration.ts'
+import { type Fit, fitToDataPlane } from './data-plane.ts'
+import { extrasFor } from './high-availability.ts'
+import type { LeftAlone } from './left-alone.ts'
+import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from './manifests.ts'
+import type { ClusterState, Observation, Situation } from './observation.ts'
+import { shortagesOf } from './room.ts'
+import { lostSettings } from './settings.ts'
+import { type Availability, availabilityOf, DETECTION_FLAG, needsSwitch, type Refusal } from './switch.ts'
+
+export interface ManifestProposal {
+  readonly way: 'manifests'
+  readonly verb: Verb
+  objectsWith(images: DeployedImages): KubeObject[]
+  readonly outdated: readonly KubeObject[]
+  /** The values, with the settings of the running Pods. */
+  readonly values: Values
+  readonly availability: Availability
+  readonly fit: Fit
+  readonly findings: readonly Finding[]
+}
+
+/** The chart's values that have a meaning for manifests too. */
+const SUPPORTED_VALUES = [
+  'highAvailability',
+  'keepConnections.enabled',
+  'avoidDeadNodes.enabled',
+  'speaker.flags',
+  'controller.flags',
+  'acceptLoss',
+]
+
+export function proposeManifests(
+  situation: Situation,
+  request: Request,
+  running: Running,
+  images: DeployedImages,
+): ManifestProposal | LeftAlone | Refusal {
+  const { state, place, values: given } = situation
+  const { product, options } = request
+  const obstacle = obstacleIn(product, running)
+  if (obstacle) return { way: 'left alone', reason: `MetalLB was installed from manifests of your own (${obstacle})` }
+  const isSwitch = !isOwn(running)
+  if (isSwitch && !options.wantsSwitch) return needsSwitch('from manifests', linesFor(request, place))
+  const [unsupported] = unsupportedPaths(given)
+  if (unsupported) return refuseValue(unsupported)
+
+  const effective = withSettingsOfPods(given, running)
+  const availability = availabilityOf(effective, isSwitch)
+  const fit = fitToDataPlane(state, effective, storedValues(running))
+  let values = availability.detection
+    ? withValue(given, `speaker.flags.${DETECTION_FLAG}`, availability.detection)
+    : given
+  for (const path of fit.turnedOff) values = withValue(values, path, false)
+  const additions = {
+    values,
+    pullSecret: options.wantsPullSecret ? PULL_SECRET : undefined,
+    nodeCount: state.nodes.length,
+  }
+  const manifestsWith = (images: DeployedImages, withoutPriority: readonly string[]) =>
+    manifestsFor(product, running, { ...additions, images, withoutPriority })
+  const { withoutPriority, findings } = choosePriorities(state, manifestsWith(images, []))
+  return {
+    way: 'manifests',
+    verb: isSwitch ? 'take over' : 'upgrade',
+    objectsWith: images => manifestsWith(images, withoutPriority),
+    outdated: outdatedObjects(product, running, values),
+    values: effective,
+    availability,
+    fit,
+    findings,
+  }
+}
+
+/** Our CPU request and class are left out where they would evict a Pod, or the namespace could refuse them. */
+function choosePriorities(state: ClusterState, objects: readonly KubeObject[]) {
+  const workloads = objects.filter(isWorkload)
+  if (POD_POLICIES.some(type => ofType(type, state.others).length > 0))
+    return { withoutPriority: workloads.map(({ metadata }) => metadata.name), findings: [] }
+  const shortages = shortagesOf(
+    state,
+    workloads.map(workload => ({ workload, pod: podOf(workload) })),
+  )
+  return {
+    withoutPriority: shortages.map(({ workload }) => workload.metadata.name),
+    findings: shortages.map(({ workload, reason }) =>
+      note(`${titleOf(workload)} gets no CPU request from this command, so that no Pod is evicted: it ${reason}`),
+    ),
+  }
+}
+
+export function manifestChange(observation: Observation, request: Request, proposal: ManifestProposal): Change {
+  const { situation, trial } = observation
+  const { verb, values, outdated, availability, fit } = proposal
+  const { objects } = trial
+  const isSwitch = verb === 'take over'
+  const decision = previewConfiguration(situation, request.product, objects, { consent: values.acceptLoss })
+  return {
+    verb,
+    target: `the manifests of ${situation.running!.bgpMode} mode`,
+    objects,
+    edits: outdated.map(object => `delete ${titleOf(object)}`),
+    acceptedLosses: decision.accepted,
+    findings: [
+      ...checkCluster({
+        ...situation.state,
+        values,
+        configuration: [],
+        stored: decision.stored,
+        dataPlane: fit.dataPlane,
+      }),
+      ...proposal.findings,
+      ...lostSettings(trial.live, objects, isSwitch),
+      ...fit.findings,
+      ...warningsOf(decision).map(warning),
+      ...availability.findings,
+    ],
+    undo: isSwitch ? undoSwitch(observation, request) : undoUpgrade(observation, request),
+    highAvailabilityArgs: availability.laterArgs,
+    actionWith: images => ({
+      program: 'kubectl',
+      deletions: outdated.map(nameOf),
+      objects: proposal.objectsWith(images),
+    }),
+  }
+}
+
+const nameOf = ({ kind = '', metadata }: KubeObject) => `${kind.toLowerCase()}/${metadata.name}`
+const deletionOf = (names: readonly string[]) => ['delete', '--ignore-not-found', ...names]
+
+function unsupportedPaths(values: object, prefix = ''): string[] {
+  return Object.entries(values).flatMap(([name, value]) => {
+    const path = prefix + name
+    if (SUPPORTED_VALUES.includes(path)) return []
+    return isFields(value) ? unsupportedPaths(value, `${path}.`) : [path]
+  })
+}
+
+function refuseValue(path: string): Refusal {
+  const message =
+    `MetalLB was installed from manifests, so the value ${path} does not apply, ` +
+    `only ${SUPPORTED_VALUES.join(', ')}. ` +
+    'Change pools and other settings with kubectl: this command keeps them, or names them in its plan.'
+  return { way: 'refusal', message }
+}
+
+/** Adds the settings that the checks need. */
+function withSettingsOfPods(values: Values, { main, workloads }: Running): Values {
+  const speaker = podOf(main)
+  const controller = podOf(workloads.find(workload => isComponent(workload, 'controller'))!)
+  return {
+    ...values,
+    loadBalancerClass: settingOf(speaker, 'lb-class'),
+    speaker: {
+      ignoreExcludeLB: isFlagOn(speaker, 'ignore-exclude-lb'),
+      flags: { [DETECTION_FLAG]: settingOf(speaker, DETECTION_FLAG), ...values.speaker?.flags },
+    },
+    controller: {
+      tolerations: controller.spec?.tolerations,
+      flags: { 'no-fail-back': settingOf(controller, 'no-fail-back'), ...values.controller?.flags },
+    },
+  }
+}
+
+/**
+ * Upstream has no leader election, so two of its controllers could assign the same address. Our webhook configuration
+ * goes if the former release had its own under another name, because upstream would not renew the caBundle of ours.
+ */
+function undoSwitch({ situation, trial }: Observation, request: Request): string[] {
+  const kubectl = (...args: string[]) => linesFor(request, situation.place).of('kubectl', args)
+  const hasOtherName = situation.formerWebhooks.length > 0
+  const classes = trial.objects.filter(({ kind }) => kind === 'PriorityClass')
+  const { objects } = extrasFor(request.product, { highAvailability: true })
+  const added = [
+    'poddisruptionbudget/controller',
+    ...objects.filter(({ kind }) => kind === 'DaemonSet' || kind === 'ClusterRoleBinding').map(nameOf),
+    ...(hasOtherName ? [`validatingwebhookconfiguration/${WEBHOOK_CONFIGURATION}`] : []),
+  ]
+  return [
+    kubectl('scale', 'deployment/controller', '--replicas=1'),
+    kubectl(...deletionOf(added)),
+    `${kubectl('apply', '-f', `metallb-${situation.running!.bgpMode}.yaml`)} # your former manifests, with your own changes`,
+    kubectl(...deletionOf(classes.map(nameOf))),
+  ]
+}
+
+/** A workload whose Pods stay has no new revision, and `rollout undo` would give it an older one. */
+function undoUpgrade({ situation, trial }: Observation, request: Request): string[] {
+  const lines = linesFor(request, situation.place)
+  return trial.objects.filter(isWorkload).flatMap(workload => {
+    const former = trial.live.filter(isWorkload).find(live => isSameObject(live, workload))
+    if (former === undefined) return lines.of('kubectl', deletionOf([nameOf(workload)]))
+    const staysSame = JSON.stringify(former.spec.template) === JSON.stringify(workload.spec.template)
+    return staysSame ? [] : lines.of('kubectl', ['rollout', 'undo', nameOf(workload)])
+  })
+}

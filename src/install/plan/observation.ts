@@ -1,0 +1,90 @@
+/** All that the plan knows of the cluster. It is plain data, so a test can keep it in a file. */
+import type { ServiceResource } from '../../api/index.ts'
+import type { ClusterObjects } from '../../control/configure/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import type { DeployedImages } from '../images.ts'
+import type { Node, Pod, Workload } from '../objects.ts'
+import type { Place, Running } from '../running.ts'
+import type { Values } from '../values.ts'
+
+export interface ClusterState {
+  /** Only those with Linux. */
+  readonly nodes: readonly Node[]
+  readonly pods: readonly Pod[]
+  readonly services: readonly ServiceResource[]
+  readonly workloads: readonly Workload[]
+  readonly pools: readonly KubeObject[]
+  /** Those of upstream's 0.13. */
+  readonly addressPools: readonly KubeObject[]
+  /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
+  readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
+  /** A CNI's settings, the charts of k3s and k0s, and the quotas and limit ranges of MetalLB's namespace. */
+  readonly others: readonly KubeObject[]
+}
+
+/** What is there before the run. */
+export interface Situation {
+  readonly state: ClusterState
+  readonly place: Place
+  readonly running: Running | undefined
+  readonly release: Installed | undefined
+  /** The installed values, and over them those of the command line. */
+  readonly values: Values
+  /** What the chart's Job would read. */
+  readonly jobObjects: ClusterObjects
+  /** The webhook configurations of a former release, which would refuse every pool beside our controller. */
+  readonly formerWebhooks: readonly string[]
+  /** The tag of the local images. Undefined if there are none, or they must be built first. */
+  readonly localTag: string | undefined
+}
+
+/** The Helm release. */
+export interface Installed {
+  readonly revision: number
+  /** The values that an upgrade would reuse. */
+  readonly values: Values
+  /** Those of this command's last run. Undefined if the release is not its own. */
+  readonly images: DeployedImages | undefined
+  /** The revision with the values of that run, if a later `helm upgrade` has dropped them. */
+  readonly droppedRevision?: number
+  /** Whether the history begins before the first run of this command, and so has the way back from a switch. */
+  readonly hasWayBack: boolean
+  readonly isAppliedOnServer: boolean
+  /** Our chart would then ignore the values, and Helm would delete the parent's other objects. */
+  readonly isSubchart: boolean
+}
+
+/** What Helm, the API server and the registry say to a proposal. Nothing was stored. */
+export interface Trial {
+  /** The rendered chart, or the manifests as they would be after `kubectl apply`. */
+  readonly objects: readonly KubeObject[]
+  /** With manifests: the objects of the same names as they are now. */
+  readonly live: readonly KubeObject[]
+  readonly pods: readonly PodTrial[]
+  /** Present before a switch, and before advice for one. */
+  readonly validation?: Validation
+  readonly registryNeedsLogin?: boolean
+}
+
+/** The answer to a dry run of one Pod. */
+export interface PodTrial {
+  /** What would create the Pod, such as `DaemonSet speaker`. */
+  readonly owner: string
+  readonly sent: Pod
+  /** The Pod after admission, unless there is a refusal. */
+  readonly admitted?: Pod
+  readonly refusal?: string
+  /** The Pod was tried in the namespace `default`, because its own does not exist yet. */
+  readonly isElsewhere?: boolean
+}
+
+/** The result of `metallbctl validate --live`. */
+export interface Validation {
+  readonly isValid: boolean
+  readonly output: string
+}
+
+export interface Observation {
+  readonly situation: Situation
+  readonly trial: Trial
+}

@@ -1,0 +1,140 @@
+/**
+ * Who would be evicted? A speaker whose request does not fit its node preempts the Pods of users, and such a controller
+ * stays Pending. This counts requests as the scheduler does, for Helm and for manifests.
+ */
+import { groupBy } from '../../core/collections/sets.ts'
+import { shortList } from '../../core/text/words.ts'
+import { error, type Finding, warning } from '../finding.ts'
+import {
+  amountOf,
+  belongsTo,
+  type Container,
+  isReady,
+  millicoresOf,
+  type Node,
+  type Pod,
+  titleOf,
+  type Workload,
+} from '../objects.ts'
+import { isWorkload, podOf } from '../running.ts'
+import type { ClusterState, Observation } from './observation.ts'
+
+const RESOURCES = {
+  cpu: { parse: millicoresOf, format: (millicores: number) => `${millicores}m of CPU` },
+  memory: { parse: amountOf, format: (bytes: number) => `${Math.floor(bytes / 2 ** 20)}Mi of memory` },
+}
+type Resource = keyof typeof RESOURCES
+
+/** A workload, and the Pod that it would create. */
+export interface Demand {
+  readonly workload: Workload
+  readonly pod: Pod
+}
+
+export interface Shortage {
+  readonly workload: Workload
+  /** Such as `requests 25m of CPU, and node1 has 10m of CPU left`. */
+  readonly reason: string
+}
+
+export function checkRoom({ situation, trial }: Observation): Finding[] {
+  const demands = trial.objects.filter(isWorkload).map(workload => ({
+    workload,
+    pod: trial.pods.find(({ owner }) => owner === titleOf(workload))?.admitted ?? podOf(workload),
+  }))
+  // This value asks for the requests on a full node.
+  const severity = situation.values.speaker?.prioritize === true ? warning : error
+  return shortagesOf(situation.state, demands).map(({ workload, reason }) =>
+    severity(
+      `${titleOf(workload)} ${reason}, so it would evict other Pods or stay Pending. Make room, or lower its request`,
+    ),
+  )
+}
+
+/** Earlier demands get the room first. A Pod that takes no more than the one that it replaces always fits. */
+export function shortagesOf(state: Pick<ClusterState, 'nodes' | 'pods'>, demands: readonly Demand[]): Shortage[] {
+  const active = state.pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
+  const podsByNode = groupBy(active, ({ spec }) => spec?.nodeName)
+  return (Object.keys(RESOURCES) as Resource[]).flatMap(resource => {
+    const rooms = state.nodes
+      .filter(isReady)
+      .map(node => new Room(node, podsByNode.get(node.metadata.name) ?? [], resource))
+    return demands.flatMap(demand => place(demand, rooms, resource) ?? [])
+  })
+}
+
+/** Takes the room for all Pods of a workload. */
+function place({ workload, pod }: Demand, all: readonly Room[], resource: Resource): Shortage | undefined {
+  const { format } = RESOURCES[resource]
+  const request = requestOf(pod, resource)
+  const rooms = all.filter(room => room.admits(workload))
+  const formerRequests = rooms.flatMap(room => room.release(workload))
+  const count = workload.kind === 'DaemonSet' ? rooms.length : (workload.spec.replicas ?? 1)
+  const grows = formerRequests.length < count || formerRequests.some(former => former < request)
+  const full: string[] = []
+  for (let index = 0; index < count && rooms.length > 0; index++) {
+    const room = workload.kind === 'DaemonSet' ? rooms[index]! : emptiestOf(rooms)
+    if (request > 0 && room.free < request) full.push(`${room.name} has ${format(Math.max(room.free, 0))} left`)
+    else room.free -= request
+  }
+  if (!grows || full.length === 0) return undefined
+  return { workload, reason: `requests ${format(request)}, and ${shortList([...new Set(full)])}` }
+}
+
+const emptiestOf = (rooms: readonly Room[]) => rooms.reduce((best, room) => (room.free > best.free ? room : best))
+
+/** What one node has left of one resource. */
+class Room {
+  readonly name: string
+  free: number
+  readonly #node: Node
+  readonly #pods: readonly Pod[]
+  readonly #resource: Resource
+
+  constructor(node: Node, pods: readonly Pod[], resource: Resource) {
+    this.name = node.metadata.name
+    this.#node = node
+    this.#pods = pods
+    this.#resource = resource
+    const allocatable = RESOURCES[resource].parse(node.status.allocatable?.[resource])
+    this.free = allocatable - sum(pods.map(pod => requestOf(pod, resource)))
+  }
+
+  /** Affinities are not read, so a node may count that gets no Pod. */
+  admits(workload: Workload): boolean {
+    if (this.#pods.some(pod => belongsTo(pod, workload))) return true
+    const { nodeSelector = {}, tolerations = [] } = workload.spec.template.spec
+    const { metadata, spec } = this.#node
+    const taints = spec?.taints?.filter(({ effect }) => effect !== 'PreferNoSchedule') ?? []
+    // A DaemonSet tolerates the taints of Kubernetes itself, such as that of a cordon.
+    const isTolerated = (key: string) =>
+      tolerations.some(one => !one.key || one.key === key) ||
+      (workload.kind === 'DaemonSet' && key.startsWith('node.kubernetes.io/'))
+    return (
+      Object.entries(nodeSelector).every(([label, value]) => metadata.labels?.[label] === value) &&
+      taints.every(({ key }) => isTolerated(key))
+    )
+  }
+
+  /** Frees what the workload's present Pods request, and returns those requests. */
+  release(workload: Workload): number[] {
+    const requests = this.#pods.filter(pod => belongsTo(pod, workload)).map(pod => requestOf(pod, this.#resource))
+    this.free += sum(requests)
+    return requests
+  }
+}
+
+/** Init containers run one by one before the others, except for sidecars. A limit alone counts as the request. */
+function requestOf({ spec }: Pod, resource: Resource): number {
+  const { parse } = RESOURCES[resource]
+  const of = ({ resources }: Container) => parse(resources?.requests?.[resource] ?? resources?.limits?.[resource])
+  const initContainers: Container[] = spec?.initContainers ?? []
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')
+  const lasting = sum([...(spec?.containers ?? []), ...sidecars].map(of))
+  return (
+    Math.max(lasting, ...initContainers.map(of), parse(spec?.resources?.requests?.[resource])) +
+    parse(spec?.overhead?.[resource])
+  )
+}
+
+const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)

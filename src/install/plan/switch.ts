@@ -1,0 +1,55 @@
+/** What a switch from another installation has in common for Helm and for manifests. */
+import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
+import type { CommandLines } from '../command-lines.ts'
+import { error, type Finding, note } from '../finding.ts'
+import type { Values } from '../values.ts'
+import type { Validation } from './observation.ts'
+
+export const DETECTION_FLAG = 'failure-detection-time'
+const FAST = `${DEFAULT_DETECTION_MS}ms`
+/** Without high availability, our faster default would break connections in pauses that upstream waits out. */
+const SLOW = `${TOLERANT_DETECTION_MS / 1000}s`
+
+export const detectionArgs = (time: string): string[] => ['--set', `speaker.flags.${DETECTION_FLAG}=${time}`]
+
+export interface Availability {
+  /** The detection time, if the switch sets one. */
+  readonly detection?: string
+  readonly findings: readonly Finding[]
+  /** The arguments of a later run that turns high availability on. Empty unless this is a switch without it. */
+  readonly laterArgs: readonly string[]
+}
+
+/** A switch keeps upstream's behavior unless the user asks for high availability. */
+export function availabilityOf(values: Values, isSwitch: boolean): Availability {
+  const chosen = values.speaker?.flags?.[DETECTION_FLAG]
+  if (values.highAvailability && chosen === SLOW) {
+    const message = `each failover takes ${SLOW}: for the fast one, add ${detectionArgs(FAST).join(' ')}`
+    return { findings: [note(message)], laterArgs: [] }
+  }
+  if (values.highAvailability || !isSwitch) return { findings: [], laterArgs: [] }
+
+  const turnOn = ['--set', 'highAvailability=true']
+  const findings = [note('the switch does not turn on high availability. The last lines print the command that does')]
+  if (chosen !== undefined) return { findings, laterArgs: turnOn }
+  findings.push(note(`until then a failover takes ${SLOW}, so that short pauses move no address, as with upstream`))
+  return { detection: SLOW, findings, laterArgs: [...turnOn, ...detectionArgs(FAST)] }
+}
+
+export interface Refusal {
+  readonly way: 'refusal'
+  readonly message: string
+}
+
+export function needsSwitch(what: string, lines: CommandLines): Refusal {
+  const message =
+    `MetalLB is already installed (${what}), and not by this command. ` +
+    `To take it over while Services keep their addresses, run: ${lines.install(['--switch'])}`
+  return { way: 'refusal', message }
+}
+
+export function checkValidation({ isValid, output }: Validation): Finding {
+  return isValid
+    ? note(`the configuration in the cluster was checked:\n${output}`)
+    : error(`the configuration in the cluster must be valid before the switch:\n${output}`)
+}

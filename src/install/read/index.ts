@@ -1,0 +1,2 @@
+export { readCluster } from './read.ts'
+export { tryPods } from './trial.ts'

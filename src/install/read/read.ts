@@ -1,0 +1,120 @@
+/** Reads all that the plan needs. Nothing here changes the cluster. */
+import { parse } from 'yaml'
+import {
+  addressPools,
+  type ConfigMapResource,
+  ipAddressPools,
+  type ServiceResource,
+  validatingWebhookConfigurations,
+} from '../../api/index.ts'
+import { type ClusterObjects, readObjects } from '../../control/configure/index.ts'
+import { POD_POLICIES } from '../../control/operator/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { formerWebhooks } from '../../inspect/source/index.ts'
+import type { ClusterPrograms } from '../../ports/index.ts'
+import { Cluster } from '../cluster.ts'
+import { linesFor } from '../command-lines.ts'
+import { architecturesOf, type Pod, type Workload } from '../objects.ts'
+import {
+  CHART_KINDS,
+  CILIUM_CONFIG,
+  type ClusterState,
+  calicoPodIn,
+  ciliumPodIn,
+  felixConfigurations,
+  managerOf,
+  type Observation,
+  propose,
+  type Situation,
+  storedValues,
+} from '../plan/index.ts'
+import type { Host, Request } from '../request.ts'
+import { findRunning, placeOf, type Running } from '../running.ts'
+import type { Values } from '../values.ts'
+import { installedRelease } from './release.ts'
+import { tryOut } from './trial.ts'
+
+const NO_OBJECTS: ClusterObjects = { configuration: [], nodes: [], namespaces: [], services: [], endpointSlices: [] }
+
+export async function readCluster(host: Host, request: Request): Promise<Observation> {
+  const situation = await readSituation(host, request)
+  return { situation, trial: await tryOut(host, request, situation, propose(situation, request)) }
+}
+
+async function readSituation({ programs, images }: Host, request: Request): Promise<Situation> {
+  const state = await readState(new Cluster(programs, placeOf()))
+  const architectures = architecturesOf(state.nodes)
+  if (architectures.length === 0) throw new Error('the cluster has no Linux node with amd64 or arm64')
+  const running = findRunning(state.workloads)
+  const place = placeOf(running)
+  const common = { place, running, localTag: await images?.tagFor(architectures) }
+  if (request.options.isImagesOnly)
+    return { ...common, state, release: undefined, values: {}, jobObjects: NO_OBJECTS, formerWebhooks: [] }
+
+  const cluster = new Cluster(programs, place)
+  const [others, jobObjects, webhooks] = await Promise.all([
+    readOthers(cluster, state.pods, running),
+    readObjects(cluster, place.namespace),
+    cluster.list(validatingWebhookConfigurations),
+  ])
+  const isManaged = running !== undefined && managerOf(running, others) !== undefined
+  const usesHelm = !isManaged && (running === undefined || running.release !== undefined)
+  if (usesHelm) await programs.requireHelm()
+  const release = usesHelm
+    ? await installedRelease(cluster, linesFor(request, place), request.product.version)
+    : undefined
+  const installedValues = release?.values ?? (running ? storedValues(running) : {})
+  return {
+    ...common,
+    state: { ...state, others },
+    release,
+    values: isManaged ? {} : await mergeValues(programs, installedValues, request.options.valueArgs),
+    jobObjects,
+    formerWebhooks: formerWebhooks(webhooks, place.namespace),
+  }
+}
+
+async function readState(cluster: Cluster): Promise<ClusterState> {
+  const [nodes, pods, services, workloads, pools, oldPools, [proxy]] = await Promise.all([
+    cluster.nodes(),
+    cluster.get<Pod>('pods', '--all-namespaces'),
+    cluster.get<ServiceResource>('services', '--all-namespaces'),
+    cluster.get<Workload>('deployments,daemonsets', '--all-namespaces', '--show-managed-fields'),
+    cluster.list(ipAddressPools),
+    cluster.list(addressPools),
+    configMapsNamed(cluster, 'kube-system', 'kube-proxy'),
+  ])
+  return {
+    nodes,
+    pods,
+    services,
+    workloads,
+    pools,
+    addressPools: oldPools,
+    kubeProxy: parse(proxy?.data?.['config.conf'] ?? '') ?? undefined,
+    others: [],
+  }
+}
+
+function configMapsNamed(cluster: Cluster, namespace: string | undefined, name: string): Promise<ConfigMapResource[]> {
+  return cluster.get('configmaps', `--namespace=${namespace}`, `--field-selector=metadata.name=${name}`)
+}
+
+/** Each kind is read only where it can matter, because the user may lack the permission. */
+async function readOthers(cluster: Cluster, pods: readonly Pod[], running?: Running): Promise<KubeObject[]> {
+  const lists: Promise<KubeObject[]>[] = []
+  const cilium = ciliumPodIn(pods)
+  if (cilium) lists.push(configMapsNamed(cluster, cilium.metadata.namespace, CILIUM_CONFIG))
+  if (calicoPodIn(pods)) lists.push(cluster.list(felixConfigurations))
+  if (running?.release !== undefined) lists.push(...CHART_KINDS.map(type => cluster.list(type)))
+  else if (running) lists.push(...POD_POLICIES.map(type => cluster.list(type, { namespace: cluster.namespace })))
+  return (await Promise.all(lists)).flat()
+}
+
+/** Helm reads the arguments also for manifests, so that they mean the same as for a release. */
+async function mergeValues(programs: ClusterPrograms, installed: Values, args: readonly string[]): Promise<Values> {
+  if (args.length === 0) return installed
+  await programs.requireHelm()
+  const command = ['template', programs.chartFolder('print-values'), '--values', '-', ...args]
+  return parse(await programs.run('helm', command, { input: JSON.stringify(installed) })).values
+}
