@@ -1,6 +1,6 @@
 /** The test clusters, and the scenarios that each of them runs. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
-import { type Row, rowsOf } from './install/deploy-switch/table.ts'
+import { GUARDED_ROW, type Row, rowsOf } from './install/deploy-switch/table.ts'
 
 export interface TestCluster extends ClusterOptions {
   /** The images that it needs beside ours. With `none`, the nodes do not get ours. */
@@ -48,6 +48,8 @@ export const CLUSTERS: readonly TestCluster[] = [
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
   { name: 'package', nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['release-package'] },
+  { name: 'guards', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['install-guards'], rows: [GUARDED_ROW] },
+  { name: 'always-pull', nodes: 1, proxy: 'nftables', images: 'none', alwaysPulls: true, scenarios: ['always-pull'] },
   switchCluster('deploy-switch'),
   switchCluster('switch-charts'),
   switchCluster('switch-manifests'),

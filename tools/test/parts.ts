@@ -29,6 +29,8 @@ const TABLE: readonly Row[] = [
   ['slow/release', 'release', 2.5, 'slow test/e2e/packaging/release.slow.test.ts'],
   ['cluster/switch', 'release', 6, 'cluster --cluster switch'],
   ['cluster/deploy', 'release', 5, 'cluster --cluster deploy'],
+  ['cluster/guards', 'release', 7, 'cluster --cluster guards'],
+  ['cluster/always-pull', 'release', 0.5, 'cluster --cluster always-pull'],
   ['cluster/deploy-one', 'release', 2.1, 'cluster --cluster deploy-one'],
   ['cluster/deploy-switch', 'release', 10.7, 'cluster --cluster deploy-switch'],
   ['cluster/package', 'release', 9, 'cluster --cluster package'],

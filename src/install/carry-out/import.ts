@@ -80,7 +80,8 @@ async function startPod(cluster: Target, node: Node, settings: Import, stop: Pro
       // If the node has died, this rejects with that cause.
       const events = await cluster.kubectl(['get', 'events', `--field-selector=involvedObject.name=${pod}`], { stop })
       throw new Error(
-        `the Pod for the import did not start. --import-image names another image, and --registry needs none.\n${events}`,
+        'the Pod for the import did not start. --import-image names another image, ' +
+          `and --registry needs none.\n${events}`,
       )
     })
   const command = ['sh', '-c', settings.ctrScript, 'sh', dataDirectoryOf(node)]

@@ -192,10 +192,11 @@ function undoSwitch({ situation, trial }: Observation, request: Request): string
     ...objects.filter(({ kind }) => kind === 'DaemonSet' || kind === 'ClusterRoleBinding').map(nameOf),
     ...(hasOtherName ? [`validatingwebhookconfiguration/${WEBHOOK_CONFIGURATION}`] : []),
   ]
+  const formerFile = `metallb-${situation.running!.bgpMode}.yaml`
   return [
     kubectl('scale', 'deployment/controller', '--replicas=1'),
     kubectl(...deletionOf(added)),
-    `${kubectl('apply', '-f', `metallb-${situation.running!.bgpMode}.yaml`)} # your former manifests, with your own changes`,
+    `${kubectl('apply', '-f', formerFile)} # your former manifests, with your own changes`,
     kubectl(...deletionOf(classes.map(nameOf))),
   ]
 }

@@ -5,41 +5,19 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, test } from 'node:test'
-import { pods } from '../../../src/api/index.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { apply, emptyCluster, kube, kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { apply, emptyCluster, kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { helmOf } from '../shared/helm-switch.ts'
 
 const MANIFESTS = 'deploy/all-in-one/metallb-native-high-availability.yaml'
 /** Its controllers have the class of the speakers. */
 const RELEASE = releaseAt('9457ba49')
-const FILLER = { namespace: 'default', name: 'filler' }
 
 beforeEach(emptyCluster)
-afterEach(() => kubectl('delete', 'pod/filler', '--namespace=default', '--ignore-not-found'))
-
-const millicoresOf = (quantity: string) => (quantity.endsWith('m') ? Number.parseInt(quantity, 10) : +quantity * 1000)
-const isFillerThere = async () => (await kube.list(pods)).some(({ metadata }) => metadata.name === FILLER.name)
-
-/** The CPU requests of the Pods that `kubectl get` finds with these options, sorted. */
-async function requests(...options: string[]): Promise<string[]> {
-  const path = 'jsonpath={.items[*].spec.containers[*].resources.requests.cpu}'
-  return (await kubectl('get', 'pods', ...options, '-o', path)).split(' ').filter(Boolean).sort()
-}
-
-/** The Pod never starts, and holds all the room that was left. */
-async function fillNode(): Promise<void> {
-  let free = millicoresOf(await kubectl('get', 'node/node1', '-o', 'jsonpath={.status.allocatable.cpu}'))
-  for (const request of await requests('--all-namespaces', '--field-selector=status.phase!=Succeeded'))
-    free -= millicoresOf(request)
-  const resources = { requests: { cpu: `${free}m` } }
-  const containers = [{ name: 'none', image: 'none', imagePullPolicy: 'Never', resources }]
-  const spec = { terminationGracePeriodSeconds: 0, containers }
-  await apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: FILLER, spec }))
-  await kubectl('wait', '--for=condition=PodScheduled', 'pod/filler', '--namespace=default')
-}
+afterEach(removeFiller)
 
 test('the manifests add the requests, and the Pod of the user makes room', async () => {
   const former = parseManifests(readFileSync(MANIFESTS, 'utf8'))

@@ -1,4 +1,4 @@
-/** What `metallbctl install` decides before it changes anything. test/cluster/install/deploy*.test.ts run the command. */
+/** What `metallbctl install` decides before it changes anything. The tests of test/cluster/install run it. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

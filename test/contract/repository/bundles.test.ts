@@ -51,7 +51,7 @@ test('the daemons import nothing of metallbctl, the page, the lab or the tests',
   const sources = [...reached]
   assert.ok(sources.includes('src/apps/speaker/main.ts'))
   const foreign =
-    /^(src\/(inspect|install|adapters\/install|page|lab|testing|apps\/(cli|console))|test|bench|tools)\/|^src\/apps\/metallbctl\.ts$/
+    /^(src\/(inspect|page|lab|testing|apps\/(cli|console))|test|bench|tools)\/|\/install\/|^src\/apps\/metallbctl\.ts$/
   assert.deepEqual(
     sources.filter(source => foreign.test(source)),
     [],

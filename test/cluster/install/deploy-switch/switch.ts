@@ -77,7 +77,7 @@ export async function refusalOf(...args: string[]): Promise<string> {
 }
 
 /** The indented lines below the line that begins with this title. */
-function commandsAfter(title: string, output: string): string {
+export function commandsAfter(title: string, output: string): string {
   const [, lines] = new RegExp(`^${title}.*((?:\\n .*)+)`, 'm').exec(output) ?? []
   assert.ok(lines, `no commands follow "${title}" in:\n${output}`)
   return lines

@@ -76,6 +76,9 @@ export const ROWS: readonly Row[] = [
   },
 ]
 
+/** The installation that the scenario `install-guards` edits. */
+export const GUARDED_ROW = ROWS.find(({ source, mode }) => source === 'manifests' && mode === 'native')!
+
 /** Such as `0.14.9-chart-frr`. */
 export const nameOf = ({ version, source, mode }: Row): string => `${version}-${source}-${mode}`
 

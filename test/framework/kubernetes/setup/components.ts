@@ -76,7 +76,10 @@ export class Components {
   }
 
   /** It runs on a node, because it calls webhooks at the addresses of Services. */
-  async startApiServer(node: Node, { goawayChance = 0, hasNewerEtcd = false } = {}): Promise<void> {
+  async startApiServer(
+    node: Node,
+    { goawayChance = 0, hasNewerEtcd = false, alwaysPulls = false } = {},
+  ): Promise<void> {
     const accountKey = write(node, 'accounts.key', this.#accountKey.export({ type: 'pkcs1', format: 'pem' }))
     const client = await issueUser(this.#pki, 'kube-apiserver', ['system:masters'])
     // etcd keeps its default progress interval, with which quiet watches get no bookmarks.
@@ -95,7 +98,7 @@ export class Components {
       'service-cluster-ip-range': SERVICE_CIDRS,
       'allow-privileged': true,
       'authorization-mode': 'Node,RBAC',
-      'enable-admission-plugins': 'NodeRestriction',
+      'enable-admission-plugins': alwaysPulls ? 'NodeRestriction,AlwaysPullImages' : 'NodeRestriction',
       'audit-policy-file': write(node, 'audit-policy.json', AUDIT_POLICY),
       'audit-log-path': join(node.dir, AUDIT_LOG),
       'client-ca-file': this.#authority(node),

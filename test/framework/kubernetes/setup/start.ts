@@ -29,6 +29,8 @@ export interface ClusterOptions {
   readonly apiPort?: number
   /** The share of requests that the API servers answer with GOAWAY, at most 0.02. Default: 0. */
   readonly goawayChance?: number
+  /** The API server has the admission plugin AlwaysPullImages. */
+  readonly alwaysPulls?: boolean
   /** etcd 3.5 in place of 3.4.16, whose reads can stall for 7 s after an election. */
   readonly hasNewerEtcd?: boolean
   /** Pods are connected by VXLAN, kube-proxy listens only on loopback, and kube-router enforces NetworkPolicies. */
