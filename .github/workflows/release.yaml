@@ -13,6 +13,9 @@ permissions:
 jobs:
   tag:
     runs-on: ubuntu-24.04
+    outputs:
+      registry: ${{ steps.names.outputs.registry }}
+      url: ${{ steps.names.outputs.url }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -24,6 +27,11 @@ jobs:
             echo "::error::Start this workflow from the tag $tag, not from $GITHUB_REF."
             exit 1
           fi
+      - name: Name the registry and the place of the files
+        id: names
+        run: |
+          echo "registry=ghcr.io/${GITHUB_REPOSITORY,,}" >>"$GITHUB_OUTPUT"
+          echo "url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME" >>"$GITHUB_OUTPUT"
 
   test:
     needs: tag
@@ -32,7 +40,7 @@ jobs:
       tier: release
 
   build:
-    needs: test
+    needs: [tag, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: node:24-bookworm # the images take their libraries from the Debian that builds them
@@ -60,14 +68,15 @@ jobs:
           echo "$CACHE/release/bin" >>"$GITHUB_PATH"
       - name: Build and push
         env:
+          REGISTRY: ${{ needs.tag.outputs.registry }}
+          URL: ${{ needs.tag.outputs.url }}
           TOKEN: ${{ github.token }}
           COSIGN_KEY: ${{ secrets.COSIGN_KEY }}
           COSIGN_PASSWORD: ${{ secrets.COSIGN_PASSWORD }}
         run: |
           # skopeo and cosign both read this file.
           skopeo login ghcr.io --authfile ~/.docker/config.json --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          npm run release -- --registry "ghcr.io/${GITHUB_REPOSITORY,,}" ${COSIGN_KEY:+--key env://COSIGN_KEY} \
-            --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+          npm run release -- --registry "$REGISTRY" --url "$URL" ${COSIGN_KEY:+--key env://COSIGN_KEY}
       - uses: actions/upload-artifact@v4
         with:
           name: release
@@ -87,7 +96,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
 
   site:
-    needs: publish
+    needs: [tag, publish]
     runs-on: ubuntu-24.04
     permissions:
       contents: read
@@ -105,6 +114,8 @@ jobs:
       - run: npm run docs -- --build
         env:
           SITE_BASE: ${{ steps.pages.outputs.base_path }}/
+          SITE_REGISTRY: ${{ needs.tag.outputs.registry }}
+          SITE_URL: ${{ needs.tag.outputs.url }}
       - uses: actions/upload-pages-artifact@v3
         with:
           path: build/site

@@ -11,7 +11,7 @@ export const USAGE = `usage: ${FORM}
 Builds the version of package.json, pushes its images and its chart, and writes its files.
 
   --registry HOST/PATH  where images and chart go, such as registry.example.com/metallb-ts
-  --url URL             where you will put the files: the krew manifest and the line that installs name it
+  --url URL             where you will put the files: the krew manifest and the printed commands name it
   --key KEY             signs images, chart and checksums with cosign: a file, or what else its --key takes
   --out FOLDER          where the files go (default: build/release)
   --plain-http          for a registry without TLS, or with a certificate that cannot be verified`

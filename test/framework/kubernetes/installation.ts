@@ -108,7 +108,7 @@ export function commandsOf(page: string, title: string): string[] {
 /** Runs the guide's commands. The images are on the nodes already, so of a release only the manifests are made. */
 export async function installAsGuideSays(): Promise<void> {
   await emptyCluster()
-  const [commands = ''] = commandsOf('docs/release.md', 'Install a release')
+  const [commands = ''] = commandsOf('docs/release.md', 'Install without high availability')
   const [, registry = ''] = commands.match(/--registry (\S+)/) ?? []
   writeAllInOne(join(dir, 'build/release'), { registry, version: VERSION })
   await shell(`cd ${dir}; npm() { :; }\n${commands}`)
