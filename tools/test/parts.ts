@@ -115,7 +115,7 @@ const TABLE: readonly Row[] = [
   ['upstream/cut-off', 'weekly', 7.4, 'upstream --cluster cut-off'],
   ['upstream/two-nodes', 'weekly', 10, 'upstream --cluster two-nodes'],
   ['upstream/firewall', 'weekly', 4.5, 'upstream --cluster firewall'],
-  ['upstream/only-images', 'weekly', 3, 'upstream --cluster only-images'],
+  ['upstream/only-images', 'weekly', 2, 'upstream --cluster only-images'],
   ['upstream/one-node', 'weekly', 3.6, 'upstream --cluster one-node'],
   ['simulation/fresh', 'weekly', 30, 'simulation --minutes 30'],
   ['robustness/fresh', 'weekly', 11.4, 'robustness --minutes 10'],
