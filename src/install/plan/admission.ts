@@ -6,7 +6,7 @@ import type { PodTrial } from './observation.ts'
 
 export const IMPORTER = 'the import of the images'
 
-/** Node.js does not start in less, and upstream's programs do. */
+/** Upstream's programs run in half of this, in which ours are killed. */
 const MIN_MEMORY = '64Mi'
 /** The containers in which our programs run. */
 const PROGRAMS = ['controller', 'speaker', 'return-path', 'configure']
@@ -53,7 +53,7 @@ function* checkMemory({ owner, sent, admitted = sent }: PodTrial): Iterable<Find
     const limit = resources?.limits?.memory
     if (limit !== undefined && amountOf(limit) < amountOf(MIN_MEMORY))
       yield error(
-        `${owner} has the memory limit ${limit}, and our programs are killed with less than ${MIN_MEMORY}. ` +
+        `${owner} has the memory limit ${limit}, and our programs need at least ${MIN_MEMORY}. ` +
           'Raise it first (docs/performance.md#footprint)',
       )
   }

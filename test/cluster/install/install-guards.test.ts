@@ -9,6 +9,7 @@ import { needsUpstream } from '../../framework/upstream-files.ts'
 import { layer2Yaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { deploy, mustDeploy, prepareNodes } from './deploy-command.ts'
+import { runsOurs } from './deploy-switch/pods.ts'
 import { commandsAfter, refusalOf } from './deploy-switch/switch.ts'
 import { GUARDED_ROW } from './deploy-switch/table.ts'
 import { Upstream } from './deploy-switch/upstream.ts'
@@ -29,6 +30,7 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: { name: known-registries }
 spec: { policyName: known-registries, validationActions: [Deny] }`
 
+/** 64Mi is the lowest limit that the installer accepts. */
 const SPEAKER_EDITS = {
   metadata: { annotations: { 'example.com/team': 'network' } },
   spec: {
@@ -42,6 +44,13 @@ const SPEAKER_EDITS = {
         securityContext: { capabilities: { add: ['NET_RAW', 'SYS_NICE'] } },
       },
     ],
+  },
+}
+
+const CONTROLLER_EDITS = {
+  spec: {
+    securityContext: { runAsUser: 1234 },
+    containers: [{ name: 'controller', resources: { limits: { memory: '64Mi' } } }],
   },
 }
 
@@ -125,7 +134,7 @@ describe("upstream's manifests", needsUpstream(), () => {
   })
 
   test('on a full node it evicts nobody, and keeps or names each setting, also in the next run', async t => {
-    await edit({ speaker: SPEAKER_EDITS, controller: { spec: { securityContext: { runAsUser: 1234 } } } })
+    await edit({ speaker: SPEAKER_EDITS, controller: CONTROLLER_EDITS })
     await fillNode(10)
     const output = await mustDeploy(t, '--switch')
     assert.match(output, /DaemonSet speaker gets no CPU request .*node1 has 10m/)
@@ -146,6 +155,7 @@ describe("upstream's manifests", needsUpstream(), () => {
       '"runAsUser":1234',
     ])
       assert.ok(specs.includes(setting), setting)
+    await runsOurs(upstream)
     await isServed()
   })
 

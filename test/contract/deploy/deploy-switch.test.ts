@@ -68,6 +68,33 @@ describe("upstream's installations", needsUpstream(), () => {
     )
   })
 
+  test("annotations, init containers, the user, capabilities and probe times are kept, but not upstream's own", () => {
+    const running = upstream('metallb-native.yaml', '0.14.9')
+    const { template } = running.main.spec
+    const container = {
+      livenessProbe: { timeoutSeconds: 17 },
+      securityContext: { capabilities: { add: ['NET_RAW', 'SYS_NICE'] } },
+    }
+    const pod = { securityContext: { runAsUser: 1234 }, initContainers: [{ name: 'wait', image: 'busybox' }] }
+    Object.assign(template.spec, pod)
+    Object.assign(template.spec.containers[0]!, container)
+    template.metadata.annotations!.team = 'network'
+    const runWith = (former: Running) => findRunning(manifestsFor(product, former, ADDITIONS).filter(isWorkload))!
+    const switched = runWith(running)
+    for (const { main } of [switched, runWith(switched)])
+      assert.partialDeepStrictEqual(main.spec.template, {
+        metadata: { annotations: { team: 'network', 'prometheus.io/port': '9120' } },
+        spec: { ...pod, containers: [{ ...container, readinessProbe: { timeoutSeconds: 5 } }] },
+      })
+  })
+
+  test('the controllers of 0.6.0 get the class that preempts nobody', () => {
+    const running = findRunning(manifestsFor(product, upstream('metallb-native.yaml'), ADDITIONS).filter(isWorkload))!
+    running.workloads[0]!.spec.template.spec.priorityClassName = 'metallb-system-speaker'
+    const [controller] = manifestsFor(product, running, ADDITIONS).filter(isWorkload)
+    assert.equal(controller!.spec.template.spec.priorityClassName, 'metallb-system-controller')
+  })
+
   for (const mode of ['frr', 'frr-k8s'] as const)
     test(`manifests keep ${mode} mode, and no placeholder image remains`, () => {
       const running = upstream(`metallb-${mode}.yaml`)

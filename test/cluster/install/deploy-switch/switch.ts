@@ -24,6 +24,7 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     output = await mustDeploy(t, '--switch', ...args)
     await upstream.rolledOut()
   })
+  assert.doesNotMatch(output, /loses these settings/)
   await runsOurs(upstream)
   assert.equal(await upstream.workloads('name'), names)
   const speaker = await speakerSpec(upstream)

@@ -1,0 +1,3 @@
+# The manifests go without their requests.
+args: --switch
+parts: [former, full-node]

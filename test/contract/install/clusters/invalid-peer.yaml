@@ -1,0 +1,4 @@
+# The stored configuration is not valid.
+args: --switch
+parts: [former]
+invalid: 'BGPPeer invalid: spec.bfdProfile: there is no BFDProfile absent'

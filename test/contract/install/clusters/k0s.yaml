@@ -1,0 +1,7 @@
+# k0s manages the Helm release.
+args: --switch
+parts: [former-release]
+objects:
+  - kind: Chart
+    metadata: { name: k0s-addon-chart-metallb, namespace: kube-system }
+    spec: { releaseName: metallb, namespace: metallb-system }

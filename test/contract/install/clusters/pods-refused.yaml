@@ -1,0 +1,7 @@
+# A policy admits only known registries.
+args: --switch --images ARCHIVE
+parts: [former]
+admission:
+  refusal: >-
+    ValidatingAdmissionPolicy 'known-registries' with binding 'known-registries' denied request: images must come from a
+    known registry

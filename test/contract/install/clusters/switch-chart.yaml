@@ -1,0 +1,3 @@
+# The history keeps the way back.
+args: --switch
+parts: [former-release, chart]

@@ -1,0 +1,3 @@
+# Manifests without edits lose no setting.
+args: --switch --images ARCHIVE
+parts: [former]

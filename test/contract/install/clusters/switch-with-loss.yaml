@@ -1,0 +1,3 @@
+# The Service would lose its address.
+args: --switch
+parts: [no-namespace-matches]
