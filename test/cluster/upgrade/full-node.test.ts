@@ -65,7 +65,15 @@ test('Helm adds the requests only if there is room, and a later update of one co
   assert.equal(await maxSurge(), '25%', 'with room, the old controller serves until the new one is ready')
   await fillNode()
   await upgrade('controller.logLevel=debug', 'speaker.logLevel=debug')
-  assert.deepEqual(await requests(), ['100m', '25m', '25m'])
+  assert.equal(await isFillerThere(), true)
+  assert.deepEqual(await requests(), ['100m', '25m'], 'only the controller has given up its request')
+})
+
+test('a single controller with a request of its own waits for the room of the old one', async () => {
+  const request = 'controller.resources.requests.cpu=30m'
+  await upgrade(request)
+  await fillNode()
+  await upgrade(request, 'controller.logLevel=debug')
   assert.equal(await isFillerThere(), true)
 })
 
@@ -74,9 +82,9 @@ test('Helm upgrades two controllers of 0.6.0, and the Pod of the user stays', ne
   await helmOf(4).succeeds('install', 'metallb', `${folderOf(RELEASE)}/${CHART}`, '--create-namespace', values)
   await rolledOut()
   await fillNode()
-  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values)
+  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values, '--set=speaker.logLevel=debug')
   await rolledOut()
-  assert.deepEqual(await requests(), ['100m', '25m', '25m'])
+  assert.deepEqual(await requests(), ['100m'])
   assert.equal(await isFillerThere(), true)
   // Neither the finished Job of 0.6.0 nor the new one is in the way of this usual command.
   await kubectl('wait', '--for=condition=ready', 'pod', '--selector=app.kubernetes.io/name=metallb')

@@ -112,6 +112,9 @@ priorityClassName: {{ . }}
 {{- if $added.cpu }}
 {{- if has $request (list $added.cpu $smallRequest) }}
 {{- $_ := set $added "cpu" $request }}
+{{- with include "metallb.priority.updateObstacle" . }}
+{{- $added = set (omit $added "cpu") "obstacle" . }}
+{{- end }}
 {{- else if not (or $obstacle (lookup "v1" "Namespace" "" "kube-system")) }}
 {{- /* Helm cannot see the cluster, as in `helm template`. */}}
 {{- $_ := set $added "cpu" $smallRequest }}
@@ -123,6 +126,21 @@ priorityClassName: {{ . }}
 {{- end }}
 {{- end }}
 {{- toJson $added }}
+{{- end }}
+
+{{/*
+(list . $workload $room). Controllers give up their request if the only node is full. A new one would wait there, and take the
+room that a speaker leaves during its own update. The next speaker would then evict another Pod.
+*/}}
+{{- define "metallb.priority.updateObstacle" -}}
+{{- $root := first . }}
+{{- $workload := index . 1 }}
+{{- if and (eq $workload.kind "Deployment") $root.Values.rbac.create }}
+{{- $hasOneNode := eq (len (lookup "v1" "Node" "" "").items) 1 }}
+{{- if and $hasOneNode (not (include "metallb.priority.policy" (list $root "ResourceQuota"))) }}
+{{- include "metallb.priority.takeRoom" (list (dict "millicores" $workload.millicores "podsOnNode" 1) (deepCopy (last .))) }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/*
