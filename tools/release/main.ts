@@ -98,7 +98,7 @@ Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${
 To install it with high availability, with free addresses of your network for RANGE (an upgrade needs none):
   npm install --global ${fileNamed(`metallb-${version}.tgz`)}
   metallbctl install --addresses RANGE
-Each of these lines installs or upgrades the same, without a pool. Do not run them where FRR or frr-k8s is in use:
+Each of these lines installs the same without a pool, and upgrades what it has installed:
   ${helm.join(' ')}
   kubectl apply -f ${fileNamed('metallb-native-high-availability.yaml')}`
 }

@@ -10,8 +10,10 @@ import { must, type Output, run, tearDown } from '../../../src/lab/index.ts'
 import { whyNoLab } from '../../framework/lab/harness.ts'
 import { OLDEST_NODE } from '../../framework/programs.ts'
 import { ALL_COMMANDS, checkCommands } from './commands.ts'
+import { checkInstall } from './install.ts'
 
 const LAB = 'package'
+const REGISTRY = 'registry.example.com/lb'
 /** The oldest one is first: it lacks most. */
 const NODES: Readonly<Record<string, string>> = {
   20: dirname(OLDEST_NODE),
@@ -49,6 +51,9 @@ describe('the npm package', { skip: whyNoLab() }, () => {
     return run(['env', `--chdir=${elsewhere}`, ...argv], { env: { PATH } })
   }
 
+  const checkInstallOf = (node: string, metallbctl: string) =>
+    checkInstall(argv => use(node, argv), [metallbctl, 'install', `--images=${REGISTRY}`], REGISTRY)
+
   before(async () => {
     mkdirSync(elsewhere)
     writeFileSync(join(elsewhere, 'first.yaml'), FILES)
@@ -81,6 +86,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
       const explained = await use(node, ['kubectl', 'metallb', 'explain', 'service', 'default/web', '-f', 'first.yaml'])
       assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
       assert.match((await use(node, ['kubectl_complete-metallb', 'val'])).stdout, /^validate\t/)
+      await checkInstallOf(node, 'metallbctl')
 
       const metallbctl = (args: readonly string[]) => use(node, ['metallbctl', ...args])
       await checkCommands({ dir, metallbctl }, LAB, ALL_COMMANDS)
@@ -94,6 +100,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
     const { stdout, stderr } = await use('20', [join(prefix, 'bin/metallbctl'), 'version'])
     assert.ok(stdout.includes(`(commit ${(await must(['git', 'rev-parse', 'HEAD'])).trim()}`), stdout + stderr)
     assert.equal(globSync('lib/node_modules/metallb/node_modules/@koromix/*', { cwd: prefix }).length, 1)
+    await checkInstallOf('20', join(prefix, 'bin/metallbctl'))
   })
 
   test('metallbctl is also a single file, which works under any name', async () => {
@@ -101,6 +108,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
     await must(['install', 'dist/metallbctl.cjs', copy])
     const explained = await use('20', [copy, 'explain', 'service', 'default/web', '-f', 'first.yaml'])
     assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
+    await checkInstallOf('20', copy)
     const lab = await use('20', [copy, 'lab', 'up', '--name', LAB])
     assert.deepEqual(
       [lab.code, lab.stderr],

@@ -14,6 +14,7 @@ import { IMAGES, imageRoot, OWN, whyNoImages } from '../../framework/deploy/imag
 import { DOCKER_REGISTRY, KUBERNETES, RELEASE_TOOLS } from '../../framework/programs.ts'
 import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
 import { whyNotInstalled } from '../../framework/skip.ts'
+import { checkInstall } from './install.ts'
 
 const { version, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
 const URL = 'https://example.com/download'
@@ -116,13 +117,21 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
     }
   })
 
-  test('metallbctl has this version, as a file, in the npm package and where the krew manifest says', async () => {
+  test('metallbctl has this version and registry, as a file, in the npm package and where the krew manifest says', async () => {
     const [{ uri, sha256, bin }] = parse(read('krew-metallb.yaml')).spec.platforms
     const archive = uri.replace(`${URL}/`, '')
     await shell(`echo '${sha256}  ${archive}' | sha256sum --check
       tar -xzf ${archive} -C ..; tar -xzf metallb-${version}.tgz -C ..`)
-    for (const program of ['./metallbctl.cjs', `../${bin}`, '../package/bin/metallbctl.js'])
+    for (const program of ['./metallbctl.cjs', `../${bin}`, '../package/bin/metallbctl.js']) {
       assert.ok((await shell(`${program} version`)).startsWith(`metallbctl version ${version} (`), program)
+      await checkInstall(argv => run(['env', `--chdir=${out}`, ...argv]), [program, 'install'], registry)
+    }
+  })
+
+  test('the bundles of the checkout do not know the registry afterwards', async () => {
+    const { code, stderr } = await run(['dist/metallbctl.cjs', 'install', '--kubeconfig=/dev/null', '--dry-run'])
+    assert.equal(code, 1)
+    assert.match(stderr, /this build knows no images/)
   })
 
   test('the SBOMs list what is inside the bundles, and for images also Node and the C library', () => {
