@@ -62,7 +62,7 @@ describe("upstream's manifest with our images", needsUpstream(), () => {
   })
 
   test('status says that the speakers have chosen a longer detection time', async () => {
-    assert.match(await outputOf('status', 0), /a layer 2 failover takes 4 s/)
+    assert.match(await outputOf('status', 0), /A layer 2 failover takes 4 s/)
   })
 
   test('a Lease that is left over is only a note', async () => {
