@@ -34,6 +34,7 @@ const { version } = buildInfo('.')
 async function release(options: Options, work: string): Promise<void> {
   const { key, out } = options
   const [layout, files] = [join(work, 'layout'), join(work, 'files')]
+  mkdirSync(files)
   const registry = new Registry(options, version)
   await step(`querying ${options.registry}`, () => registry.digestOf('controller'))
   if (key !== undefined) await step('opening the key', () => checkKey(key))
