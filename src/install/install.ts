@@ -48,7 +48,7 @@ async function changeCluster(host: Host, request: Request, plan: Plan, change: C
   const printUndo = () => printList(terminal, `To undo ${isSwitch ? 'the switch' : 'this run'}:`, change.undo)
   for (const line of helmLines(request, plan, images)) terminal.print(`\n  ${line}\n`)
   try {
-    const oldProblems = await applyChange(host, plan, change, change.actionWith(images), images)
+    const oldProblems = await applyChange(host, plan, change, images)
     printList(terminal, 'These problems were there before this run:', oldProblems)
   } catch (error) {
     if (isSwitch || error instanceof CannotHeal) printUndo()

@@ -50,6 +50,9 @@ export function architecturesOf(nodes: readonly Node[]): string[] {
 /** Such as `DaemonSet speaker`. */
 export const titleOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`
 
+/** Such as `daemonset/speaker`. */
+export const kubectlNameOf = ({ kind = '', metadata }: KubeObject): string => `${kind.toLowerCase()}/${metadata.name}`
+
 export const isSameObject = (one: KubeObject, other: KubeObject): boolean => titleOf(one) === titleOf(other)
 
 export function ofType<T extends KubeObject>({ kind }: ResourceType<T>, objects: readonly KubeObject[]): T[] {

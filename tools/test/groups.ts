@@ -21,6 +21,7 @@ const SHARED_FOLDERS = [
   'src/control',
   'src/core',
   'src/inspect',
+  'src/install',
   'src/lab/apiserver',
   'src/page',
   'src/protocols',

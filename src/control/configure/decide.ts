@@ -43,7 +43,7 @@ export function decide(request: Request): Decision {
 
 /**
  * A release can also take an address without any edit, if it reads the stored pools differently than the one that
- * runs. The Job comes too late to prevent that, so only `npm run deploy` calls this. @throws LossRefused
+ * runs. The Job comes too late to prevent that, so only `metallbctl install` calls this. @throws LossRefused
  */
 export function beforeInstalling(request: Request, decision: Decision): Decision {
   // A consent to edits covers all losses that the configuration then has.

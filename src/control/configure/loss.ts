@@ -64,7 +64,7 @@ export class LossRefused extends Error {
 /** The first offer has all skipped edits. The text names the command, because a rollback takes no values. */
 export function formatOffers(offers: readonly Harm[]): string {
   const all = offers[0]!
-  const command = 'run npm run deploy, or helm upgrade --reset-then-reuse-values, with'
+  const command = 'run metallbctl install, npm run deploy or helm upgrade --reset-then-reuse-values with'
   return [
     ...all.edits.map(({ name }) => `${name} is left as it is, and differs from the values.`),
     formatChoice(all, 'make the values match the cluster', command),

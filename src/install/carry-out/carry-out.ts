@@ -1,11 +1,12 @@
 /** Carries out the plan. Each step can be repeated, so another run continues after a failure. */
 import { ipAddressPools } from '../../api/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { Interrupted, sleep } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
 import { formatFinding, isError } from '../finding.ts'
 import { type DeployedImages, hostOf, IMAGES, PULL_SECRET, referenceOf, referencesOf } from '../images.ts'
-import { architecturesOf, belongsTo, containersOf, type Pod } from '../objects.ts'
-import { type Action, type Change, checkPods, DEFAULT_POOL, type Plan } from '../plan/index.ts'
+import { architecturesOf, belongsTo, containersOf, type Pod, type Workload } from '../objects.ts'
+import { type Change, checkPods, DEFAULT_POOL, type HelmAction, type KubectlAction, type Plan } from '../plan/index.ts'
 import { tryPods } from '../read/index.ts'
 import type { Host, Request } from '../request.ts'
 import { isComponent, isWorkload } from '../running.ts'
@@ -62,9 +63,10 @@ export async function deliverImages(host: Host, request: Request, plan: Plan, ma
 }
 
 /** Returns the problems that the cluster had before, and still has. */
-export async function applyChange(host: Host, plan: Plan, change: Change, action: Action, images: DeployedImages) {
+export async function applyChange(host: Host, plan: Plan, change: Change, images: DeployedImages) {
   const { terminal, clock } = host
   const cluster = new Cluster(host.programs, plan.place)
+  const action = change.actionWith(images)
   const stuck = new StuckPods(cluster, clock)
   const [baseline] = await terminal.step('recording what works now', () =>
     Promise.all([readBaseline(host, cluster, change), stuck.start()]),
@@ -80,10 +82,11 @@ export async function applyChange(host: Host, plan: Plan, change: Change, action
     for (const name of plan.formerWebhooks)
       await cluster.kubectl(['delete', '--ignore-not-found', `validatingwebhookconfiguration/${name}`])
     const rollOut = async (stop: Promise<Error>) => {
-      const notes = await terminal.step(`applying ${change.target}`, () => apply(host, cluster, action, stop))
+      const waitFor = (some: readonly Workload[]) => waitForRollout(host, cluster, some, plan.nodes.length, stop)
+      if (action.program === 'helm') await applyRelease(host, cluster, change, action, stop)
+      else await applyManifests(host, cluster, change, action, waitFor)
       isApplied = true
-      if (notes) terminal.print(`\n${notes}\n`)
-      await waitForRollout(host, cluster, workloads, plan.nodes.length, stop)
+      await waitFor(action.program === 'helm' ? workloads : workloads.filter(isDaemonSet))
     }
     await watched(clock, POD_CHECK_INTERVAL_MS, () => stuck.find(counts), rollOut)
     const oldProblems = await closingCheck(host, cluster, baseline)
@@ -100,17 +103,39 @@ async function printStatus({ terminal }: Host, cluster: Cluster): Promise<void> 
   terminal.print(`\n${await cluster.statusText().catch(({ message }) => message)}`)
 }
 
-/** Returns notes for the user. */
-async function apply({ programs }: Host, cluster: Cluster, action: Action, stop: Promise<Error>): Promise<string> {
-  if (action.program === 'helm') {
-    const output = await cluster.helm(action.argsFor(programs.chartFolder('metallb')), { stop })
-    if (action.addresses.length > 0) await requireAddresses(cluster, action.addresses)
-    return notesIn(output)
-  }
-  if (action.deletions.length > 0) await cluster.kubectl(['delete', '--ignore-not-found', ...action.deletions])
+async function applyRelease(
+  host: Host,
+  cluster: Cluster,
+  { target }: Change,
+  action: HelmAction,
+  stop: Promise<Error>,
+) {
+  const args = action.argsFor(host.programs.chartFolder('metallb'))
+  const notes = notesIn(await host.terminal.step(`applying ${target}`, () => cluster.helm(args, { stop })))
+  if (action.addresses.length > 0) await requireAddresses(cluster, action.addresses)
+  if (notes) host.terminal.print(`\n${notes}\n`)
+}
+
+const isDaemonSet = ({ kind }: KubeObject) => kind === 'DaemonSet'
+
+/**
+ * The DaemonSets follow when the controllers run. On a full node, a waiting controller would take the room of the old
+ * speaker, and the new speaker would preempt another Pod. And if the images cannot run, no speaker has been stopped.
+ */
+async function applyManifests(
+  { terminal }: Host,
+  cluster: Cluster,
+  { target }: Change,
+  { deletions, objects }: KubectlAction,
+  waitFor: (workloads: readonly Workload[]) => Promise<void>,
+): Promise<void> {
   // As in the user's own kubectl apply, this removes the fields that only the former manifests had.
-  await cluster.withObjects(['apply'], action.objects)
-  return ''
+  const apply = (some: readonly KubeObject[]) => cluster.withObjects(['apply'], some)
+  const first = objects.filter(object => !isDaemonSet(object))
+  if (deletions.length > 0) await cluster.kubectl(['delete', '--ignore-not-found', ...deletions])
+  await terminal.step(`applying ${target}`, () => apply(first))
+  await waitFor(first.filter(isWorkload))
+  await terminal.step('applying their DaemonSets', () => apply(objects.filter(isDaemonSet)))
 }
 
 /** They warn of misspelt values. Their advice on waiting and on high availability is this command's to give. */

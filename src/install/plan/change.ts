@@ -20,15 +20,19 @@ export interface Change {
   /** The arguments of the run that turns high availability on. Empty unless this is a switch without it. */
   readonly highAvailabilityArgs: readonly string[]
   /** It takes the images, because a build may still give them their tag. */
-  actionWith(images: DeployedImages): Action
+  actionWith(images: DeployedImages): HelmAction | KubectlAction
 }
 
-export type Action =
-  | {
-      readonly program: 'helm'
-      /** Helm's arguments, for the chart in this folder. */
-      argsFor(chart: string): string[]
-      /** The typed addresses, which the pool must have afterwards. */
-      readonly addresses: readonly string[]
-    }
-  | { readonly program: 'kubectl'; readonly deletions: readonly string[]; readonly objects: readonly KubeObject[] }
+export interface HelmAction {
+  readonly program: 'helm'
+  /** Helm's arguments, for the chart in this folder. */
+  argsFor(chart: string): string[]
+  /** The typed addresses, which the pool must have afterwards. */
+  readonly addresses: readonly string[]
+}
+
+export interface KubectlAction {
+  readonly program: 'kubectl'
+  readonly deletions: readonly string[]
+  readonly objects: readonly KubeObject[]
+}

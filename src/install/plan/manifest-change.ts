@@ -1,5 +1,4 @@
 /** Takes over an installation from upstream's manifests by applying ours, and upgrades it in later runs. */
-import { WEBHOOK_CONFIGURATION } from '../../api/index.ts'
 import { warningsOf } from '../../control/configure/index.ts'
 import { POD_POLICIES } from '../../control/operator/index.ts'
 import { isFields } from '../../core/collections/fields.ts'
@@ -8,7 +7,7 @@ import { isFlagOn, settingOf } from '../../inspect/source/index.ts'
 import { linesFor } from '../command-lines.ts'
 import { type Finding, note, warning } from '../finding.ts'
 import { type DeployedImages, PULL_SECRET } from '../images.ts'
-import { isSameObject, ofType, titleOf } from '../objects.ts'
+import { kubectlNameOf, ofType, titleOf } from '../objects.ts'
 import type { Request } from '../request.ts'
 import { isComponent, isWorkload, podOf, type Running } from '../running.ts'
 import { type Values, withValue } from '../values.ts'
@@ -16,13 +15,13 @@ import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane } from './data-plane.ts'
-import { extrasFor } from './high-availability.ts'
 import type { LeftAlone } from './left-alone.ts'
 import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from './manifests.ts'
 import type { ClusterState, Observation, Situation } from './observation.ts'
 import { shortagesOf } from './room.ts'
 import { lostSettings } from './settings.ts'
 import { type Availability, availabilityOf, DETECTION_FLAG, needsSwitch, type Refusal } from './switch.ts'
+import { undoSwitch, undoUpgrade } from './undo-manifests.ts'
 
 export interface ManifestProposal {
   readonly way: 'manifests'
@@ -135,14 +134,11 @@ export function manifestChange(observation: Observation, request: Request, propo
     highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'kubectl',
-      deletions: outdated.map(nameOf),
+      deletions: outdated.map(kubectlNameOf),
       objects: proposal.objectsWith(images),
     }),
   }
 }
-
-const nameOf = ({ kind = '', metadata }: KubeObject) => `${kind.toLowerCase()}/${metadata.name}`
-const deletionOf = (names: readonly string[]) => ['delete', '--ignore-not-found', ...names]
 
 function unsupportedPaths(values: object, prefix = ''): string[] {
   return Object.entries(values).flatMap(([name, value]) => {
@@ -176,38 +172,4 @@ function withSettingsOfPods(values: Values, { main, workloads }: Running): Value
       flags: { 'no-fail-back': settingOf(controller, 'no-fail-back'), ...values.controller?.flags },
     },
   }
-}
-
-/**
- * Upstream has no leader election, so two of its controllers could assign the same address. Our webhook configuration
- * goes if the former release had its own under another name, because upstream would not renew the caBundle of ours.
- */
-function undoSwitch({ situation, trial }: Observation, request: Request): string[] {
-  const kubectl = (...args: string[]) => linesFor(request, situation.place).of('kubectl', args)
-  const hasOtherName = situation.formerWebhooks.length > 0
-  const classes = trial.objects.filter(({ kind }) => kind === 'PriorityClass')
-  const { objects } = extrasFor(request.product, { highAvailability: true })
-  const added = [
-    'poddisruptionbudget/controller',
-    ...objects.filter(({ kind }) => kind === 'DaemonSet' || kind === 'ClusterRoleBinding').map(nameOf),
-    ...(hasOtherName ? [`validatingwebhookconfiguration/${WEBHOOK_CONFIGURATION}`] : []),
-  ]
-  const formerFile = `metallb-${situation.running!.bgpMode}.yaml`
-  return [
-    kubectl('scale', 'deployment/controller', '--replicas=1'),
-    kubectl(...deletionOf(added)),
-    `${kubectl('apply', '-f', formerFile)} # your former manifests, with your own changes`,
-    kubectl(...deletionOf(classes.map(nameOf))),
-  ]
-}
-
-/** A workload whose Pods stay has no new revision, and `rollout undo` would give it an older one. */
-function undoUpgrade({ situation, trial }: Observation, request: Request): string[] {
-  const lines = linesFor(request, situation.place)
-  return trial.objects.filter(isWorkload).flatMap(workload => {
-    const former = trial.live.filter(isWorkload).find(live => isSameObject(live, workload))
-    if (former === undefined) return lines.of('kubectl', deletionOf([nameOf(workload)]))
-    const staysSame = JSON.stringify(former.spec.template) === JSON.stringify(workload.spec.template)
-    return staysSame ? [] : lines.of('kubectl', ['rollout', 'undo', nameOf(workload)])
-  })
 }

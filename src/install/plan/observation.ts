@@ -18,7 +18,7 @@ export interface ClusterState {
   readonly addressPools: readonly KubeObject[]
   /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
   readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
-  /** A CNI's settings, the charts of k3s and k0s, and the quotas and limit ranges of MetalLB's namespace. */
+  /** A CNI's settings, the charts of k3s and k0s, and the quotas, limit ranges and revisions in MetalLB's namespace. */
   readonly others: readonly KubeObject[]
 }
 

@@ -10,14 +10,16 @@ import {
   belongsTo,
   type Container,
   isReady,
+  isSameObject,
   millicoresOf,
   type Node,
   type Pod,
   titleOf,
   type Workload,
 } from '../objects.ts'
-import { isWorkload, podOf } from '../running.ts'
-import type { ClusterState, Observation } from './observation.ts'
+import { isComponent, isWorkload, podOf } from '../running.ts'
+import type { ClusterState, Observation, Situation } from './observation.ts'
+import { changesPods } from './settings.ts'
 
 const RESOURCES = {
   cpu: { parse: millicoresOf, format: (millicores: number) => `${millicores}m of CPU` },
@@ -44,10 +46,31 @@ export function checkRoom({ situation, trial }: Observation): Finding[] {
   }))
   // This value asks for the requests on a full node.
   const severity = situation.values.speaker?.prioritize === true ? warning : error
-  return shortagesOf(situation.state, demands).map(({ workload, reason }) =>
-    severity(
+  const shortages = shortagesOf(situation.state, demands).map(
+    ({ workload, reason }) =>
       `${titleOf(workload)} ${reason}, so it would evict other Pods or stay Pending. Make room, or lower its request`,
-    ),
+  )
+  return (shortages.length > 0 ? shortages : shortagesInUpdate(situation, demands)).map(severity)
+}
+
+/**
+ * Helm replaces the Pods of all workloads at once. A controller that waits for room then takes that of an old speaker,
+ * and the new speaker preempts another Pod. So such an update needs room for one more controller.
+ */
+function shortagesInUpdate({ state, running }: Situation, demands: readonly Demand[]): string[] {
+  if (running?.release === undefined) return []
+  const replaced = demands.filter(({ workload, pod }) => {
+    const live = running.workloads.find(one => isSameObject(one, workload))
+    return live && changesPods(live, workload) && requestOf(pod, 'cpu') > 0
+  })
+  const controllers = replaced.find(({ workload }) => isComponent(workload, 'controller'))
+  if (controllers === undefined || !replaced.some(({ workload }) => workload.kind === 'DaemonSet')) return []
+  const { workload, pod } = controllers
+  const oneMore = { ...workload, spec: { ...workload.spec, replicas: (workload.spec.replicas ?? 1) + 1 } }
+  return shortagesOf(state, [{ workload: oneMore, pod }]).map(
+    ({ reason }) =>
+      `an update of both controllers and speakers could evict other Pods: one more controller ${reason}. ` +
+      'Make room for it on one node',
   )
 }
 

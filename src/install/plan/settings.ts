@@ -5,7 +5,7 @@
 import { isFields } from '../../core/collections/fields.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type Finding, warning } from '../finding.ts'
-import { isSameObject, titleOf } from '../objects.ts'
+import { isSameObject, titleOf, type Workload } from '../objects.ts'
 
 /** CRDs and Roles belong to the release as a whole, and a Secret is never read. */
 export const hasSettings = ({ kind = '' }: KubeObject): boolean =>
@@ -68,6 +68,12 @@ export function lostSettings(live: readonly KubeObject[], result: readonly KubeO
     if (lost.length === 0) return []
     return [warning([`${titleOf(before)} loses these settings:`, ...new Set(lost.map(shownTextOf))].join('\n  '))]
   })
+}
+
+/** Whether applying `wanted` gives the Pods a value that they lack now. */
+export function changesPods(live: Workload, wanted: Workload): boolean {
+  const present = new Set(leavesOf(live.spec.template, '').map(textOf))
+  return leavesOf(wanted.spec.template, '').some(setting => !present.has(textOf(setting)))
 }
 
 interface Setting {

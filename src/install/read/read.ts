@@ -21,6 +21,7 @@ import {
   type ClusterState,
   calicoPodIn,
   ciliumPodIn,
+  controllerRevisions,
   felixConfigurations,
   managerOf,
   type Observation,
@@ -107,7 +108,10 @@ async function readOthers(cluster: Cluster, pods: readonly Pod[], running?: Runn
   if (cilium) lists.push(configMapsNamed(cluster, cilium.metadata.namespace, CILIUM_CONFIG))
   if (calicoPodIn(pods)) lists.push(cluster.list(felixConfigurations))
   if (running?.release !== undefined) lists.push(...CHART_KINDS.map(type => cluster.list(type)))
-  else if (running) lists.push(...POD_POLICIES.map(type => cluster.list(type, { namespace: cluster.namespace })))
+  else if (running)
+    lists.push(
+      ...[...POD_POLICIES, controllerRevisions].map(type => cluster.list(type, { namespace: cluster.namespace })),
+    )
   return (await Promise.all(lists)).flat()
 }
 

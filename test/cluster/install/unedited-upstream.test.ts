@@ -2,16 +2,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { apply, kubectl } from '../../framework/kubernetes/cluster.ts'
-import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
+import { needsUpstream, readUpstream, upstreamVersions } from '../../framework/upstream-files.ts'
 import { deploy } from './deploy-command.ts'
 
 const MODES = ['native', 'frr', 'frr-k8s'] as const
-/** From old to new, because the CRDs stay. */
-const RELEASES = { '0.13.12': MODES.slice(0, 2), '0.14.9': MODES, '0.15.3': MODES, '0.16.1': MODES }
 
 describe("upstream's manifests without edits", needsUpstream(), () => {
-  for (const [version, modes] of Object.entries(RELEASES))
-    for (const mode of modes)
+  // From old to new, because the CRDs stay. 0.13 has no frr-k8s.
+  for (const version of needsUpstream().skip ? [] : upstreamVersions())
+    for (const mode of version.startsWith('0.13.') ? MODES.slice(0, 2) : MODES)
       test(`${version} in ${mode} mode`, async t => {
         t.after(() =>
           kubectl('delete', 'deployments,daemonsets,services,configmaps,validatingwebhookconfigurations', '--all'),

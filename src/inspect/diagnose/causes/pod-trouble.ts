@@ -158,9 +158,9 @@ function whyNotStarted(container: ContainerStatus, facts: PodFacts): PodTrouble 
   if (pullError !== undefined)
     return {
       cause: `cannot get ${image} (${reason}${pullError && `, ${lastLinkOf(pullError)}`})`,
-      // `npm run deploy` imports its images under this name, and no registry has them.
+      // The installer imports its images under this name, and no registry has them.
       fix: image.startsWith('metallb.invalid/')
-        ? 'import the images: run npm run deploy -- --images-only in the checkout that you installed from'
+        ? 'import the images: run metallbctl install or npm run deploy of this version with --images-only'
         : `correct the image of container ${container.name}, or let the node pull it: registry, imagePullSecrets`,
     }
   const { error, isOutOfMemory } = startErrorIn(message ?? reason)

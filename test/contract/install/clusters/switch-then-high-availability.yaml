@@ -1,10 +1,15 @@
 # The run after a switch from manifests. The controllers have the class that 0.6.0 gave them.
 args: --set highAvailability=true
 parts: [former]
+objects:
+  - kind: ControllerRevision
+    metadata: { name: speaker-abc, namespace: metallb-system, labels: { app: metallb, component: speaker } }
+    revision: 4
 edits:
   DaemonSet speaker:
     - { op: add, path: /metadata/labels/app.kubernetes.io~1managed-by, value: metallb-deploy }
     - { op: replace, path: /spec/template/spec/containers/0, value: { name: speaker, image: 'metallb.invalid/speaker:0.6.0-deploy.123' } }
   Deployment controller:
+    - { op: add, path: /metadata/annotations, value: { deployment.kubernetes.io/revision: '3' } }
     - { op: replace, path: /spec/template/spec/containers/0, value: { name: controller, image: 'metallb.invalid/controller:0.6.0-deploy.123' } }
     - { op: add, path: /spec/template/spec/priorityClassName, value: metallb-system-speaker }
