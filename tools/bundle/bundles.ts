@@ -152,6 +152,9 @@ export function singleFileOptions(outfile: string) {
     entryPoints: [ENTRIES.tools.metallbctl],
     alias: FASTER_YAML,
     outfile,
+    // Every command scans the whole file. Node prints the line of an uncaught error, so lines stay short.
+    minifyWhitespace: true,
+    lineLimit: 200,
     banner: { js: `#!/usr/bin/env node\n${banner.js}` },
   } satisfies BuildOptions
 }
