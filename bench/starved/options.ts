@@ -10,7 +10,7 @@ export function parseOptions(args: string[]) {
     args,
     options: {
       seconds: { type: 'string', default: '90' },
-      cases: { type: 'string', default: 'limit:25,limit:10,limit:6,request:25,request:0' },
+      cases: { type: 'string', default: 'limit:25,limit:10,limit:8,limit:6,request:25,request:0' },
       program: { type: 'string' },
     },
   })
