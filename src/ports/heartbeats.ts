@@ -25,6 +25,8 @@ export interface DirectEvidence extends SpeakerStatus {
   readonly state: SpeakerLiveness
   /** The live nodes whose heartbeats this peer misses. Empty unless they are so many that the peer is at fault. */
   readonly doesNotHear: readonly string[]
+  /** This node is among those, or they are so many that the peer could not name them all. */
+  readonly mayNotReceive?: true
   /** Its last packet said that the heartbeats of this node do not arrive there. */
   readonly missesThisNode?: true
   /**

@@ -154,9 +154,13 @@ export class Process implements Clock {
   }
 
   #loseProcessor(): void {
-    const { now } = this.#scheduler
     const addedMs = STALLS_MS[Math.floor(this.#random.next() * STALLS_MS.length)]!
-    const ms = Math.min(MAX_STALL_MS, Math.round(this.#aheadMs) + addedMs)
+    this.stall(Math.min(MAX_STALL_MS, Math.round(this.#aheadMs) + addedMs))
+  }
+
+  /** This thread runs nothing for so long, and the worker goes on. */
+  stall(ms: number): void {
+    const { now } = this.#scheduler
     this.#stall?.cancelEnd()
     const cancelEnd = this.#scheduler.after(ms, () => {
       this.#stall = undefined

@@ -96,3 +96,15 @@ test('silence after which a peer was dead does not count as a gap, shorter silen
   assert.equal(gapAfter('suspect'), 400)
   assert.ok(gapAfter('dead') < 60)
 })
+
+test('a peer may not receive if it misses this node among others, or more nodes than it can name', () => {
+  function mayNotReceive(others: string[], missing: string[]) {
+    const peers = [peer('b', 'alive', ...missing), ...others.map(node => peer(node, 'alive'))]
+    return evidenceOf(new Map(peers.map(one => [one.node, one])), 'self').get('b')!.mayNotReceive
+  }
+  const many = Array.from({ length: 40 }, (_, i) => `worker-${i}.example.com`)
+  assert.equal(mayNotReceive(['c', 'd'], ['self', 'c']), true)
+  assert.equal(mayNotReceive(['c', 'd'], ['self']), undefined)
+  assert.equal(mayNotReceive(['c', 'd'], ['c', 'd']), undefined)
+  assert.equal(mayNotReceive(many, many), true)
+})

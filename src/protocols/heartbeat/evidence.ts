@@ -1,4 +1,5 @@
 import type { DirectEvidence } from '../../ports/index.ts'
+import { mayBeCutShort } from './packet.ts'
 import type { Peer } from './peer.ts'
 
 /** What heartbeats say about each node. Nodes that never sent one are absent, because their silence means nothing. */
@@ -18,6 +19,8 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
     if (peer.state === 'left') for (const node of missingWhenItLeft(peer, peers)) append(confirmedBy, node, peer.node)
   const evidence = new Map<string, DirectEvidence>()
   for (const [node, { state, joining, held, heardMs, interfaces, report, isOverdue, missing }] of peers) {
+    const missesThisNode = missing.includes(self)
+    const mayNotReceive = unheard.has(node) && (missesThisNode || mayBeCutShort(missing))
     evidence.set(node, {
       state,
       joining,
@@ -26,7 +29,8 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
       ...(report && { report }),
       ...(held && { held }),
       ...(isOverdue && { isOverdue }),
-      ...(missing.includes(self) && { missesThisNode: true }),
+      ...(missesThisNode && { missesThisNode }),
+      ...(mayNotReceive && { mayNotReceive }),
       doesNotHear: unheard.get(node) ?? [],
       confirmedBy: confirmedBy.get(node) ?? [],
     })

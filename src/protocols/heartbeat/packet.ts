@@ -75,7 +75,10 @@ const INTERFACE = /^[!-.0-~]{1,15}$/
  * forgotten.
  */
 const MAX_NAME_BYTES = 900
-const MAX_PACKET_BYTES = HEADER + 253 + MAX_NAME_BYTES + HMAC_LENGTH
+/** The node's health also travels in the meta of memberlist, which has this size. */
+const MAX_HEALTH_BYTES = 512
+const MAX_NODE_NAME = 253
+const MAX_PACKET_BYTES = HEADER + MAX_NODE_NAME + MAX_NAME_BYTES + HMAC_LENGTH
 
 const JOINING = 1
 const LEAVING = 2
@@ -249,4 +252,9 @@ function textAt(body: Uint8Array, at: number, length: number): string {
       `a name of ${length} bytes, but only ${Math.max(0, body.length - at)} are left`,
     )
   return String.fromCharCode(...body.subarray(at, at + length))
+}
+
+/** Whether the sender may have lacked the room for a further missing node. */
+export function mayBeCutShort(missing: readonly string[]): boolean {
+  return lengthOf(missing) + 1 + MAX_NODE_NAME > MAX_NAME_BYTES - MAX_HEALTH_BYTES
 }

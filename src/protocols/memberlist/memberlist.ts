@@ -233,8 +233,15 @@ export class Memberlist {
     return this.#prober.failedProbes()
   }
 
-  pingThroughRelays(node: string, onAnswer: () => void): void {
-    this.#prober.pingThroughRelays(node, onAnswer)
+  ping(node: string, onAnswer: () => void): void {
+    this.#prober.ping(node, onAnswer)
+  }
+
+  /** Tells a dead member that it counts as dead. If it runs, it refutes that, and is a member again. */
+  askToRefute(node: string): void {
+    const member = this.#members.get(node)
+    if (member?.state !== 'dead') return
+    this.#packets.sendAlone(member, { kind: 'dead', node, incarnation: member.incarnation, from: this.#options.name })
   }
 
   /** Call it when `hasHeartbeat` may return something else. */

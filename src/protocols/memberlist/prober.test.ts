@@ -306,3 +306,22 @@ test('while heartbeats arrive from all nodes, one is probed after 5 s, and then 
   prober.heartbeatsChanged()
   assert.equal(take().length, 1, 'at once when a heartbeat is missing')
 })
+
+test('a ping outside the probes goes by UDP and then by TCP, and suspects nobody if it fails', () => {
+  let answers = 0
+  prober.ping('n2', () => answers++)
+  prober.ping('n3', () => answers++)
+  prober.ping('n4', () => answers++)
+  prober.ack(seqOf(0))
+  assert.deepEqual(kinds(), ['2: ping', '3: ping', '4: ping'])
+  clock.advance(probeTimeoutMs + 5)
+  assert.deepEqual(
+    streams.map(({ name }) => name),
+    ['n3', 'n4'],
+  )
+  streams[0]!.done(true)
+  streams[1]!.done(false)
+  clock.advance(probeIntervalMs)
+  assert.equal(answers, 2)
+  assert.equal(state('n4'), 'alive')
+})

@@ -103,14 +103,24 @@ export class Prober {
     this.#pending.get(sequence)?.nack()
   }
 
-  /** Pings a node through those that seem to reach it. Unlike a probe, this has no effect if it fails. */
-  pingThroughRelays(name: string, onAnswer: () => void): void {
-    const { members, timingOf } = this.#options
+  /**
+   * Pings a node directly and through those that seem to reach it, and then by TCP. Unlike a probe, this has no effect
+   * if it fails.
+   */
+  ping(name: string, onAnswer: () => void): void {
+    const { members, timingOf, source, send } = this.#options
     const target = members.get(name)
     if (target === undefined || this.#pending.size >= MAX_PENDING) return
+    const { probeIntervalMs, probeTimeoutMs } = timingOf(target)
     const seqNo = this.#nextSeqNo()
+    const ping: Ping = { kind: 'ping', seqNo, node: name, ...source }
     this.#pending.set(seqNo, { ack: onAnswer, nack: () => {} })
-    this.#after(timingOf(target).probeIntervalMs, () => this.#pending.delete(seqNo))
+    this.#after(probeIntervalMs, () => this.#pending.delete(seqNo))
+    this.#after(probeTimeoutMs, () => {
+      if (this.#pending.has(seqNo))
+        this.#pingByTcp(target, ping, probeIntervalMs - probeTimeoutMs, () => this.ack(seqNo))
+    })
+    send(target, [ping])
     this.#askToPing(this.#helpersFor(target).relays, target, seqNo)
   }
 
@@ -198,10 +208,9 @@ export class Prober {
       log.debug({ msg: `memberlist: Failed UDP ping: ${target.name} (timeout reached)` })
       const remainingMs = intervalMs - probeTimeoutMs
       nacksExpected = this.#probeIndirectly(target, ping, remainingMs)
-      if (maxVersion(target) >= MIN_VERSION.tcpPing && !this.#options.config.disableTcpPings)
-        this.#options.pingStream(target, ping, remainingMs, answered => {
-          answeredOverTcp = answered
-        })
+      this.#pingByTcp(target, ping, remainingMs, () => {
+        answeredOverTcp = true
+      })
     })
     const end = this.#after(intervalMs, () => {
       this.#failed.set(target.name, { node: target.name, answersByTcp: answeredOverTcp })
@@ -225,6 +234,14 @@ export class Prober {
     const accusation: Message = { kind: 'suspect', incarnation, node, from: members.self.name }
     // A suspect learns of the suspicion at once, so that it can refute.
     send(target, target.state === 'suspect' ? [ping, accusation] : [ping])
+  }
+
+  #pingByTcp(target: Member, ping: Ping, withinMs: number, onAnswer: () => void): void {
+    const { config, pingStream } = this.#options
+    if (maxVersion(target) < MIN_VERSION.tcpPing || config.disableTcpPings) return
+    pingStream(target, ping, withinMs, answered => {
+      if (answered) onAnswer()
+    })
   }
 
   #probeFinished(): void {

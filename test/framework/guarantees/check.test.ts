@@ -166,8 +166,7 @@ guarantee('no-takeover', (breaks, holds) => {
   ]
   breaks("the owner's main thread has stalled", slowOwner)
   const fourNodes = { nodes: [...NODES, 'node4'] }
-  breaks('it also misses one node', [during(1, 20, 'partition', [first], [third]), slowOwner], fourNodes)
-  holds('it also misses two', [during(1, 20, 'partition', [first], [third, 'node4']), slowOwner], fourNodes)
+  breaks('it also misses two nodes', [during(1, 20, 'partition', [first], [third, 'node4']), slowOwner], fourNodes)
   holds('it has stalled where only memberlist detects failures', slowOwner, { closedPorts: ['heartbeats'] })
 })
 

@@ -47,8 +47,8 @@ export function momentsOf(history: History): Moment[] {
     const isStalled = current.length > 0
     const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => {
       if (node === undefined) return delaysHeartbeats ? history.options.nodes : []
-      // Memberlist runs in the main thread.
-      return delaysHeartbeats || isJudgedByMemberlist(node, last.faults, history) ? node : []
+      // Without heartbeats the others go by memberlist, which runs in the main thread.
+      return delaysHeartbeats || !hasHeartbeats(history) ? node : []
     })
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
     const next = { ...last, at, clockMs, isStalled, lateNodes, event, ...changesBy(event, last) }
@@ -64,12 +64,6 @@ export function momentsOf(history: History): Moment[] {
     if (event.kind === 'end') break
   }
   return moments
-}
-
-/** The others ignore the heartbeats of a node that misses two others, because its own network is probably at fault. */
-function isJudgedByMemberlist(node: string, faults: ActiveFaults, history: History): boolean {
-  const missed = history.options.nodes.filter(other => faults.hasLink(other) && !faults.passes(other, node))
-  return !hasHeartbeats(history) || missed.length >= 2
 }
 
 function changesBy(event: Event | undefined, before: Moment): Partial<Moment> {

@@ -129,8 +129,15 @@ test('a node in a minority leaves its addresses to the one node that still reach
   const trial = await Trial.start(5, { requireMajority: true })
   trial.fault('node-excluded', trial.except('node1', 'node2'))
   trial.fault('partition', ['node1'], trial.except('node1', 'node2'))
+  trial.inject({ id: 0, kind: 'port-closed', port: 'memberlist-udp', on: ['node1'], towards: ['node2'] }) // no relay
   await trial.world.run(100)
   await trial.expectOwners(1500, 'node2')
+})
+
+test('a node that reaches the majority through another one keeps its addresses', async () => {
+  const trial = await Trial.start(5, { requireMajority: true })
+  trial.fault('partition', ['node1'], trial.except('node1', 'node2'))
+  await trial.expectNoMove(15_000)
 })
 
 test('a node that regains the majority takes the addresses of one that stays in a minority', async () => {

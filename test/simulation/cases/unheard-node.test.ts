@@ -50,3 +50,13 @@ test('the survivor of two nodes takes all addresses when the API server has died
   await trial.within(2000, () => trial.used.every(node => node === 'node2'))
   await trial.throughout(OUTAGE_MS, () => trial.isAmong(['node2']))
 })
+
+for (const [name, upstream] of Object.entries({ ours: [], "upstream's": ['node1', 'node2', 'node3', 'node4'] }))
+  test(`a node that misses two others is not replaced by the third while its main thread stalls: ${name}`, async () => {
+    const trial = await Trial.start(4, { upstream })
+    const before = trial.ownersAmong(['node1'])
+    trial.fault('partition', ['node2'], ['node3', 'node4'])
+    await trial.world.run(15_000)
+    trial.machine('node2').speaker!.process.stall(2500)
+    await trial.throughout(5000, () => trial.ownersAmong(['node1']).join() === before.join())
+  })

@@ -180,14 +180,20 @@ test('once memberlist has contradicted the silence of a node, a suspicion does n
   assert.equal(combine(known, new Map([['b', 'contradicted']])).get('b'), 'contradicted')
 })
 
-test('a node that is listed again does not count until it hears the others', () => {
-  function statusOf(doesNotHear: string[], before: [string, MemberStatus][]): MemberStatus | undefined {
-    const evidence = { ...direct('alive', 50), doesNotHear }
-    const input = { self: 'a', listed: new Map([['b', speaker]]), direct: new Map([['b', evidence]]) }
-    return combine({ ...input, nowMs: NOW, trustMs: 10_000 }, new Map(before)).get('b')
+test('a node that is listed again does not count until it hears this one or answers a ping', () => {
+  const hears = direct('alive', 50)
+  const deaf: DirectEvidence = { ...hears, doesNotHear: ['a', 'c'], mayNotReceive: true }
+  function inputOf(evidence: DirectEvidence, ...answered: string[]): CombineInput {
+    const nodes = { self: 'a', listed: new Map([['b', speaker]]), direct: new Map([['b', evidence]]) }
+    return { ...nodes, nowMs: NOW, trustMs: 10_000, answeredMs: new Map(answered.map(node => [node, NOW])) }
   }
-  assert.equal(statusOf(['a', 'c'], []), 'joining')
-  assert.equal(statusOf(['a', 'c'], [['b', 'joining']]), 'joining')
-  assert.equal(statusOf([], [['b', 'joining']]), 'listed')
-  assert.equal(statusOf(['a', 'c'], [['b', 'listed']]), 'listed', 'only memberlist drops a member that is heard')
+  const statusOf = (input: CombineInput, before?: MemberStatus) =>
+    combine(input, new Map(before && [['b', before]])).get('b')
+  assert.equal(statusOf(inputOf(deaf)), 'joining')
+  assert.equal(statusOf(inputOf(deaf), 'joining'), 'joining')
+  assert.equal(statusOf(inputOf(hears), 'joining'), 'listed')
+  assert.equal(statusOf(inputOf(deaf, 'b'), 'joining'), 'listed')
+  assert.equal(statusOf(inputOf(deaf), 'listed'), 'listed', 'only memberlist drops a member that is heard')
+  assert.equal(reviewMs(inputOf(deaf)), 500, 'a lost ping is repeated')
+  assert.equal(reviewMs(inputOf(deaf, 'b')), undefined)
 })

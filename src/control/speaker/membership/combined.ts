@@ -17,12 +17,12 @@ import type {
 } from '../../../ports/index.ts'
 import type { Changes, Snapshot } from './changes.ts'
 import { LiveView } from './live-view.ts'
+import { LivenessPings } from './liveness-pings.ts'
 import type { Majority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 import { Notifier } from './notifier.ts'
 import { OwnStatus } from './own-status.ts'
-import { RelayedPings } from './relayed-pings.ts'
 import { keepSet } from './unchanged.ts'
 import { UnheardSpeakers } from './unheard.ts'
 import { type Known, livenessOf, type Observations, type View } from './view.ts'
@@ -55,7 +55,7 @@ export class CombinedMembership implements Membership, Task {
   readonly #reunions = new Listeners<Reannouncers>()
   readonly #overdue = new Listeners<string>()
   readonly #unheard: UnheardSpeakers | undefined
-  readonly #relayedPings: RelayedPings
+  readonly #pings: LivenessPings
   readonly #own: OwnStatus
   readonly #view: LiveView
   #pinned: Observations | undefined
@@ -76,7 +76,7 @@ export class CombinedMembership implements Membership, Task {
       notify: (latest, changes) => this.#notify(latest, changes),
     })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
-    this.#relayedPings = new RelayedPings(options.memberlist, () => this.#view.outdate())
+    this.#pings = new LivenessPings(options.memberlist, () => this.#view.outdate())
     this.#unheard = options.heartbeats && new UnheardSpeakers()
   }
 
@@ -275,7 +275,7 @@ export class CombinedMembership implements Membership, Task {
       ...this.observations(),
       discoveredOthers: memberlist.discoveredOthers,
       areProbesFailing: memberlist.health > 0,
-      relayedMs: this.#relayedPings.answeredMs,
+      answeredMs: this.#pings.answeredMs,
       majority,
       nowMs: clock.monotonic(),
       trustMs,
@@ -285,17 +285,20 @@ export class CombinedMembership implements Membership, Task {
 
   /** Joins again if heartbeats arrive from a node that is not a member, for example after a partition. */
   #rejoinMissing({ direct, listed }: Known): void {
-    if (![...direct].some(([node, { state }]) => state === 'alive' && !listed.has(node))) return
+    const missing = [...direct.keys()].filter(node => direct.get(node)!.state === 'alive' && !listed.has(node))
+    if (missing.length === 0) return
     const now = this.#options.clock.monotonic()
     if (now - this.#rejoinedMs < REJOIN_EVERY_MS) return
     this.#rejoinedMs = now
     this.#options.memberlist.rejoin(true)
+    // A join needs TCP, which a filter may drop.
+    for (const node of missing) this.#options.memberlist.askToRefute(node)
   }
 
   #notify({ view, known }: Snapshot, { events, reannouncers, hasMinorityChanged }: Changes): void {
     this.#rejoinMissing(known)
     this.#unheard?.update(known)
-    this.#relayedPings.update(view, known)
+    this.#pings.update(view, known)
     for (const node of view.overdue) this.#overdue.notify(node)
     for (const who of reannouncers) this.#reunions.notify(who)
     this.#notifier.members(events, view)

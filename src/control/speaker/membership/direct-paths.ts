@@ -3,9 +3,14 @@ import type { DirectEvidence } from '../../../ports/index.ts'
 
 type EvidenceOf = (node: string) => DirectEvidence | undefined
 
+/** The node's heartbeats arrive, and say that it misses this node and others. It may receive nothing at all. */
+export function isDeaf(evidence: DirectEvidence | undefined): boolean {
+  return evidence?.state === 'alive' && evidence.mayNotReceive === true
+}
+
 /** A node that sends heartbeats but does not receive them has to answer probes. */
 export function hasHeartbeat(evidence: DirectEvidence | undefined): boolean {
-  return evidence?.state === 'alive' && evidence.doesNotHear.length === 0
+  return evidence?.state === 'alive' && !isDeaf(evidence)
 }
 
 /** Whether the heartbeats of the node say that those of the other do not arrive. */

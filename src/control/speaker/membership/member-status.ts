@@ -1,11 +1,12 @@
 import type { DirectEvidence } from '../../../ports/index.ts'
+import { isDeaf } from './direct-paths.ts'
 import type { ListedMember } from './memberlist.ts'
 
 /** Why a node that memberlist lists takes part in elections, or does not. The log shows it as `standing`. */
 export type MemberStatus =
   /** Memberlist lists it as alive or suspect, and nothing contradicts that. */
   | 'listed'
-  /** Its speaker cannot announce yet, or has yet to hear the others. */
+  /** Its speaker cannot announce yet, or has yet to show that it receives. */
   | 'joining'
   /** Its last heartbeat announced that it stops. */
   | 'leaving'
@@ -29,8 +30,8 @@ export interface CombineInput {
   readonly trustMs: number
   /** Memberlist's latest probes have failed. It then probes less often, so a node that it lists may be dead. */
   readonly areProbesFailing?: boolean
-  /** By node, when it was last reached through another speaker. */
-  readonly relayedMs?: ReadonlyMap<string, number>
+  /** By node, when the last ping of memberlist was sent that it has answered. */
+  readonly answeredMs?: ReadonlyMap<string, number>
 }
 
 /**
@@ -38,7 +39,7 @@ export interface CombineInput {
  * too, or after this time, in which twenty requests stay unanswered.
  */
 const TWO_SPEAKERS_MS = 1000
-/** A node that is heard but not listed, or silent while probes fail, is checked again after this time. */
+/** A node that is heard but in doubt, or silent while probes fail, is checked again after this time. */
 const REVIEW_MS = 500
 
 /**
@@ -57,7 +58,7 @@ export function combine(
     const evidence = member.heartbeats ? direct.get(node) : undefined
     // A node that cannot receive is listed again whenever it gossips a change, and must not get its addresses back.
     const isOut = before !== undefined && (before.get(node) ?? 'joining') === 'joining'
-    const isStillDeaf = isOut && evidence?.state === 'alive' && evidence.doesNotHear.length > 0
+    const isStillDeaf = isOut && mustProveReception(node, input)
     const joining = statusFrom(member, evidence).joining || isStillDeaf
     const status = evidence ? statusOf(evidence, member.suspect, node, input, before?.get(node)) : 'listed'
     // A dropped node stays dropped when its silence is no longer confirmed: the speaker that confirmed it may have
@@ -68,6 +69,11 @@ export function combine(
     else statuses.set(node, isStillSilent ? 'silent' : status)
   }
   return statuses
+}
+
+/** The node misses the heartbeats of this one. An answer to a ping would show that it has lost only those. */
+export function mustProveReception(node: string, { direct, answeredMs }: Omit<CombineInput, 'self'>): boolean {
+  return isDeaf(direct.get(node)) && !answeredMs?.has(node)
 }
 
 /** The node's heartbeats do not arrive here, and nothing shows that it is alive. */
@@ -92,7 +98,7 @@ function statusOf(
   { state, heardMs, confirmedBy }: DirectEvidence,
   suspect: boolean,
   node: string,
-  { listed, direct, nowMs, trustMs, areProbesFailing, relayedMs }: CombineInput,
+  { listed, direct, nowMs, trustMs, areProbesFailing, answeredMs }: CombineInput,
   before: MemberStatus | undefined,
 ): MemberStatus {
   const silentMs = nowMs - heardMs
@@ -102,7 +108,7 @@ function statusOf(
   const isReached = before === 'contradicted' || !(suspect || areProbesFailing)
   if (silentMs > trustMs && isReached) return 'contradicted'
   if (state === 'left') return 'leaving'
-  if ((relayedMs?.get(node) ?? -Infinity) > heardMs) return 'contradicted'
+  if ((answeredMs?.get(node) ?? -Infinity) > heardMs) return 'contradicted'
   // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one
   // stops.
   const isGood = (other: string) => listed.has(other) || direct.get(other)?.state === 'left'
@@ -118,15 +124,10 @@ export function counted(statuses: ReadonlyMap<string, MemberStatus>): Set<string
 }
 
 /** Milliseconds until a status may change without an event; undefined if it will not. */
-export function reviewMs({
-  listed,
-  direct,
-  nowMs,
-  trustMs,
-  areProbesFailing,
-}: Omit<CombineInput, 'self'>): number | undefined {
+export function reviewMs(input: Omit<CombineInput, 'self'>): number | undefined {
+  const { listed, direct, nowMs, trustMs, areProbesFailing } = input
   const times = [...direct].flatMap(([node, { state, heardMs }]) => {
-    if (state === 'alive') return listed.has(node) ? [] : [REVIEW_MS]
+    if (state === 'alive') return listed.has(node) && !mustProveReception(node, input) ? [] : [REVIEW_MS]
     const ends = state === 'suspect' || !listed.has(node) ? [] : [heardMs + TWO_SPEAKERS_MS, heardMs + trustMs + 1]
     if (ends.length > 0 && areProbesFailing) ends.push(nowMs + REVIEW_MS)
     return ends.map(end => end - nowMs).filter(ms => ms > 0)

@@ -98,6 +98,22 @@ class Net {
     return { speaker, memberlist, events, members: () => [...speaker.members()].sort().join('') }
   }
 
+  /** Speakers also ping by TCP, so this and `partition` stop new connections too. */
+  kill(address: string) {
+    this.network.kill(address)
+    this.streams.silent = true
+  }
+
+  partition(...groups: string[][]) {
+    this.network.partition(...groups)
+    this.streams.silent = true
+  }
+
+  heal() {
+    this.network.heal()
+    this.streams.silent = false
+  }
+
   /** Starts four speakers that can announce. `changeOfD` applies to node d. */
   async four(changeOfD: SpeakerChange = {}) {
     const all = []
@@ -159,7 +175,7 @@ test('a Pod without an address is joined once it has one', async () => {
 test('a dead node is no member after 0.25 to 0.36 s, when another speaker confirms it', async () => {
   const net = new Net()
   const [a, b, c] = await net.four()
-  net.network.kill(ADDRESSES.d)
+  net.kill(ADDRESSES.d)
   await net.clock.advanceAsync(240, 10)
   assert.deepEqual(
     [a!, b!, c!].flatMap(({ events }) => events),
@@ -178,7 +194,7 @@ test('a dead node does not become a member again when the speaker that confirmed
   void b!.speaker.stop()
   await net.clock.advanceAsync(2000, 10)
   a!.events.length = 0
-  net.network.kill(ADDRESSES.d)
+  net.kill(ADDRESSES.d)
   await net.clock.advanceAsync(400, 10)
   void c!.speaker.stop()
   await net.clock.advanceAsync(1500, 10)
@@ -267,7 +283,7 @@ test("a member's interfaces are published at once by heartbeats, and without the
     assert.deepEqual([published(), [...d!.speaker.interfaces().keys()]], [['d'], ['d']])
     await net.clock.advanceAsync(500, 10)
     assert.ok(b!.events.length <= 4 && b!.events.every(event => event === 'NodeUpdate d'), b!.events.join())
-    net.network.kill(ADDRESSES.d)
+    net.kill(ADDRESSES.d)
     net.streams.silent = true
     await net.clock.advanceAsync(heartbeats ? 400 : 6000, 20)
     assert.deepEqual(published(), [], 'a dead node has no published interfaces')
@@ -282,7 +298,7 @@ test('a node that memberlist cannot reach stays a member while its heartbeats ar
   await net.clock.advanceAsync(10_000, 20)
   assert.deepEqual([a!.members(), a!.events], ['abcd', []])
   assert.ok(!net.log.lines.some(({ fields }) => /no acks received/.test(String(fields.msg))), 'it is not suspected')
-  net.network.kill(ADDRESSES.d)
+  net.kill(ADDRESSES.d)
   await net.clock.advanceAsync(360, 10)
   assert.deepEqual(a!.members(), 'abc')
 })
@@ -292,7 +308,7 @@ test('for a speaker without heartbeats only memberlist decides', async () => {
   const [a, , , d] = await net.four({ heartbeats: false })
   await net.clock.advanceAsync(5000, 50)
   assert.deepEqual([a!.events, d!.members()], [[], 'abcd'])
-  net.network.kill(ADDRESSES.d)
+  net.kill(ADDRESSES.d)
   net.streams.silent = true // TCP pings to d get no answer either
   await net.clock.advanceAsync(700, 10)
   assert.equal(a!.members(), 'abcd')
@@ -305,7 +321,7 @@ test('a node that memberlist suspects stays a member until it is dead', async ()
   const [a, , , d] = await net.four({ heartbeats: false })
   const { memberlist } = a!
   const stateOf = () => memberlist.present().get('d')?.suspect
-  net.network.kill(ADDRESSES.d)
+  net.kill(ADDRESSES.d)
   net.streams.silent = true
   for (let ms = 0; ms < 20_000 && stateOf() === false; ms += 10) await net.clock.advanceAsync(10, 10)
   assert.deepEqual([stateOf(), a!.members(), a!.events, d!.members()], [true, 'abcd', [], 'abcd'])
@@ -337,11 +353,11 @@ test('a speaker is notified at once when it loses the majority, and when it has 
   const logged = () =>
     net.log.lines.filter(({ fields }) => fields.op === 'majority').map(line => Object.values(line.fields))
   assert.deepEqual([d!.speaker.minority(), logged()], [undefined, []])
-  net.network.partition([ADDRESSES.d], [ADDRESSES.a, ADDRESSES.b, ADDRESSES.c])
+  net.partition([ADDRESSES.d], [ADDRESSES.a, ADDRESSES.b, ADDRESSES.c])
   await net.clock.advanceAsync(400, 10)
   assert.deepEqual([d!.speaker.minority(), d!.members()], [{ seen: 1, expected: 4 }, 'abcd'])
   assert.deepEqual([...new Set(d!.events)], ['NodeUpdate d'])
-  net.network.heal()
+  net.heal()
   await net.clock.advanceAsync(300, 10)
   assert.equal(d!.speaker.minority(), undefined)
   assert.deepEqual(logged().at(-1), ['majority', 'this node reaches a majority of the speakers again'])
@@ -358,14 +374,14 @@ test('a speaker is notified at once when it loses the majority, and when it has 
 test('a node that is cut off alone keeps its members at first, and all agree within 2 s of its return', async () => {
   const net = new Net()
   const all = await net.four()
-  net.network.partition([ADDRESSES.a], [ADDRESSES.b, ADDRESSES.c, ADDRESSES.d])
+  net.partition([ADDRESSES.a], [ADDRESSES.b, ADDRESSES.c, ADDRESSES.d])
   await net.clock.advanceAsync(700, 10)
   assert.deepEqual(
     all.map(({ members }) => members()),
     ['abcd', 'bcd', 'bcd', 'bcd'],
   )
   await net.clock.advanceAsync(300, 10)
-  net.network.heal()
+  net.heal()
   await net.clock.advanceAsync(2000, 10)
   assert.deepEqual(
     all.map(({ members }) => members()),

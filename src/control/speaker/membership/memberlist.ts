@@ -202,8 +202,12 @@ export class MemberlistMembership implements Task {
     return this.#list?.failedProbes() ?? []
   }
 
-  pingThroughRelays(node: string, onAnswer: () => void): void {
-    this.#list?.pingThroughRelays(node, onAnswer)
+  ping(node: string, onAnswer: () => void): void {
+    this.#list?.ping(node, onAnswer)
+  }
+
+  askToRefute(node: string): void {
+    this.#list?.askToRefute(node)
   }
 
   get discoveredOthers(): number {

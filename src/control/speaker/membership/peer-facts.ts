@@ -43,6 +43,9 @@ export function peerFactsOf(
   // Upstream's speakers have no report, and would not say that they are isolated.
   const withApi = reached.map(node => listed.get(node)!).filter(({ report, isolated }) => report && !isolated)
   const isAlone = statuses.size === 1
+  // No heartbeats have ever arrived, or a filter has stopped them.
+  const isFiltered = reached.length > 0 && reached.every(node => statuses.get(node) === 'contradicted')
+  const goesByMemberlist = direct.size === 0 || isFiltered
   const missesAny = lacksDiscovered || missed.size > 0 || reached.some(node => listed.get(node)!.suspect)
   return {
     reach: reachOf(reached.length, missed.size),
@@ -52,7 +55,7 @@ export function peerFactsOf(
     hasFoundAll:
       ![...statuses.values()].some(isMissed) &&
       unlisted.every(([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0)),
-    hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : direct.size === 0 && missesAny,
+    hasUnconfirmedLoss: isAlone ? lacksDiscovered || hasLostAny : goesByMemberlist && missesAny,
     reached: reached.length,
     missed: missed.size,
     isUnheard: reached.length > 0 && reached.every(node => direct.get(node)?.missesThisNode),

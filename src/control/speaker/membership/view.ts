@@ -27,7 +27,7 @@ export interface Known extends Observations, HealthSources {
   /** How many other speakers have a Pod with an address. */
   readonly discoveredOthers?: number
   readonly areProbesFailing?: boolean
-  readonly relayedMs?: ReadonlyMap<string, number>
+  readonly answeredMs?: ReadonlyMap<string, number>
   /** Monotonic. */
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
