@@ -1,7 +1,7 @@
 /** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 import type { EventName } from './events.ts'
-import { FLOW_SERVICES, INGRESS_SERVICES, type Installation, type Service } from './results.ts'
+import { FLOW_SERVICES, INGRESS_SERVICES, type Installation, SERVICES, type Service } from './results.ts'
 
 export interface ComparedCluster extends ClusterOptions {
   /** The heading of its table. */
@@ -69,7 +69,25 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     services: FLOW_SERVICES,
-    events: ['pause', 'pauses', 'long-pause', 'cut', 'cannot-send', 'cannot-receive', 'pauses-after-cut'],
+    events: [
+      'pause',
+      'pauses',
+      'long-pause',
+      'cut',
+      'cannot-send',
+      'cannot-receive',
+      'pauses-after-cut',
+      'filtered-pause',
+    ],
+  },
+  {
+    name: 'four-nodes',
+    title: 'Four nodes',
+    nodes: 4,
+    proxy: 'nftables',
+    // With policy Cluster, the broken paths to other nodes' Pods would hide all else.
+    services: SERVICES.filter(({ protocol, policy }) => protocol === 'layer2' && policy === 'Local'),
+    events: ['half-deaf-pause'],
   },
   {
     name: 'two-nodes',

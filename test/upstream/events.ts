@@ -4,12 +4,15 @@ import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ip } from '../../src/lab/index.ts'
 import type { FaultKind } from '../framework/faults/kinds.ts'
+import { setTable } from '../framework/faults/network.ts'
+import { boundMs } from '../framework/guarantees/bounds.ts'
 import { apply, client, kubectl, owner, plan } from '../framework/kubernetes/cluster.ts'
 import { faults } from '../framework/kubernetes/faults.ts'
 import { type Machine, SPEAKER } from '../framework/kubernetes/machine.ts'
+import { OwnerWatch, REQUEST_INTERVAL_MS } from '../framework/kubernetes/owner-watch.ts'
 import { limitCpu } from '../framework/kubernetes/setup/cgroups.ts'
 import { BUSYBOX_IMAGE } from '../framework/kubernetes/setup/components.ts'
-import { namespaceOf } from './installations.ts'
+import { HEARTBEAT_PORTS, namespaceOf } from './installations.ts'
 import type { Installation } from './results.ts'
 import type { Router } from './router.ts'
 
@@ -18,6 +21,8 @@ export interface Scene {
   readonly node: Machine
   readonly router: Router
   readonly installations: readonly Installation[]
+  /** Those of IPv4. */
+  readonly layer2Addresses: readonly string[]
   readonly shortageMs: number
   /** Opens the connections that the client holds, if the event `reusesPorts`. */
   reusePorts(): Promise<void>
@@ -117,6 +122,17 @@ export const EVENTS = {
       await pauseInTurn(2000)
     },
   },
+  'filtered-pause': {
+    async run(scene) {
+      const filter = `chain input { type filter hook input priority 0; udp dport { ${HEARTBEAT_PORTS} } drop; }`
+      await setTable(scene.node.plan, 'heartbeats', [filter])
+      await pauseAndExpectOneOwner(scene).finally(() => setTable(scene.node.plan, 'heartbeats', []))
+    },
+  },
+  'half-deaf-pause': {
+    run: scene =>
+      faults.during('one-way-loss', NODES.slice(1, 3), () => pauseAndExpectOneOwner(scene), [scene.node.name]),
+  },
   'link-loss': {
     ...lasting('link-down'),
     async repair() {
@@ -183,6 +199,17 @@ export type EventName = keyof typeof EVENTS
 /** As in the snapshot of a virtual machine, the node keeps its carrier, and neither runs nor gets frames. */
 function pause(node: string, ms: number): Promise<void> {
   return faults.during('partition', node, () => faults.during('node-hangs', node, () => sleep(ms)), allExcept(node))
+}
+
+/** The node pauses when the speakers have settled with another fault, which goes on. */
+async function pauseAndExpectOneOwner({ node, layer2Addresses }: Scene): Promise<void> {
+  await sleep(boundMs('served'))
+  await pause(node.name, 3000)
+  await sleep(boundMs('served-return'))
+  const watch = await OwnerWatch.start(layer2Addresses)
+  await sleep(ONE_WAY_MS).finally(() => watch.stop())
+  const overlapMs = watch.longestOverlap() * REQUEST_INTERVAL_MS
+  assert.ok(overlapMs < boundMs('one-owner'), `an address had two owners for ${overlapMs / 1000} s`)
 }
 
 async function pauseInTurn(ms: number): Promise<void> {

@@ -69,7 +69,15 @@ export class Experiment {
     const reusePorts = async () => {
       open = await OpenConnections.start(...connections)
     }
-    const scene = { node, router: this.#router, installations: this.#installations, shortageMs, reusePorts }
+    const layer2Addresses = [...this.#layer2Owners().keys()]
+    const scene = {
+      node,
+      router: this.#router,
+      installations: this.#installations,
+      layer2Addresses,
+      shortageMs,
+      reusePorts,
+    }
     try {
       await awaitAnswers(fresh)
       if (event.reusesPorts) await usePorts(...connections)

@@ -31,6 +31,8 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'cannot-send': 'served-partition',
   'cannot-receive': 'served', // it takes the others for dead, and its gratuitous packets reach their clients
   'pauses-after-cut': 'served',
+  'filtered-pause': 'served',
+  'half-deaf-pause': 'served',
   'frozen-speaker': 'served-crash',
   'link-loss': 'served-crash',
   'speaker-stall': 'served-crash',

@@ -31,6 +31,7 @@ export function portOf(installation: Installation, standard: number): number {
 }
 
 export const MEMBERLIST_PORTS = INSTALLATIONS.map(installation => portOf(installation, PORTS.memberlist))
+export const HEARTBEAT_PORTS = INSTALLATIONS.map(installation => portOf(installation, PORTS.heartbeat))
 
 function applyObjects(objects: readonly object[]): Promise<string> {
   return apply(objects.map(object => JSON.stringify(object)).join('\n---\n'))

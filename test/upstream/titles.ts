@@ -28,6 +28,8 @@ export const EVENT_TITLES: Readonly<Record<EventName, string>> = {
   'cannot-send': 'A node cannot send for 20 s',
   'cannot-receive': 'A node cannot receive for 20 s',
   'pauses-after-cut': 'A node cannot send for 20 s, and 35 s later each node pauses for 2 s',
+  'filtered-pause': 'A node cannot receive heartbeats, and pauses for 3 s',
+  'half-deaf-pause': 'A node cannot hear two others, and pauses for 3 s',
   'link-loss': 'A link stays down',
   'switch-reboot': 'The switch is off for 20 s',
   'router-reboot': 'The router is off for 40 s',

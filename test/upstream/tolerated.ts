@@ -11,6 +11,8 @@ const SHORT_SILENCES: readonly EventName[] = [
   'pause',
   'pause-reused-ports',
   'long-pause',
+  'filtered-pause',
+  'half-deaf-pause',
 ]
 /** The same on each node in turn. */
 const PAUSES_OF_ALL: readonly EventName[] = ['pauses', 'pauses-after-cut']
