@@ -55,19 +55,30 @@ export function oneIncident(
   isLong: boolean,
 ): Scenario {
   const dice = new Dice(seed)
-  const plain = plainSetup(dice.pick([3, 3, 3, 4, 5]))
-  const setup = { ...plain, ...options, seed, services: SERVICES, bgpNodes: plain.nodes }
+  const { setup, owner } = healthyCluster(dice.pick([3, 3, 3, 4, 5]), { ...options, seed })
+  const schedule = afterCalm(incident({ dice, setup, owner, isLong }))
+  const hasHealthPort = !schedule.some(({ kind }) => kind === 'health-port-opens')
+  const services = incident === slowReunion ? MANY_SERVICES : SERVICES
+  return { setup: { ...setup, hasHealthPort, services }, schedule }
+}
+
+/** A cluster with a Service of each kind, and the owner of its first address. */
+export function healthyCluster(nodes: number, options: Partial<Setup>): Pick<Setting, 'setup' | 'owner'> {
+  const plain = plainSetup(nodes)
+  const setup = { ...plain, ...options, services: SERVICES, bgpNodes: plain.nodes }
   const address = parseAddress(SERVICES[0]!.addresses[0]!)!
   const [owner] = electionOrder({ candidates: new Set(setup.nodes), address, scores: new Map() }, sha256)
-  const schedule = incident({ dice, setup, owner: owner!, isLong }).map(({ beginMs, endMs, ...fault }, i) => ({
+  return { setup, owner: owner! }
+}
+
+/** Numbers the faults, and lets them begin after a calm time. */
+export function afterCalm(faults: ReturnType<Incident>): ScheduledFault[] {
+  return faults.map(({ beginMs, endMs, ...fault }, i) => ({
     ...fault,
     id: i + 1,
     beginMs: BEGIN_MS + beginMs,
     endMs: BEGIN_MS + endMs,
   }))
-  const hasHealthPort = !schedule.some(({ kind }) => kind === 'health-port-opens')
-  const services = incident === slowReunion ? MANY_SERVICES : SERVICES
-  return { setup: { ...setup, hasHealthPort, services }, schedule }
 }
 
 /** Draws until the fault hits the owner, or moves the Pods away from it. */

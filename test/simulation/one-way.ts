@@ -24,6 +24,6 @@ export function cannotReceive(node: string, nodes: readonly string[]): Omit<Faul
   return { kind: 'one-way-loss', on: allExcept(node, nodes), towards: [node] }
 }
 
-function allExcept(node: string, nodes: readonly string[]): string[] {
+export function allExcept(node: string, nodes: readonly string[]): string[] {
   return [...nodes.filter(other => other !== node), 'client', 'router', API_SERVER]
 }

@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { check, type Result } from '../framework/guarantees/index.ts'
 import { clock, report, timeline } from '../framework/guarantees/report.ts'
+import { PAIRS } from './pairs.ts'
 import type { Scenario } from './scenario.ts'
 import { FIXED_SEEDS, optionsOf, scenarioOf } from './seeds.ts'
 import { shrink } from './shrink.ts'
@@ -11,23 +12,40 @@ import { simulate } from './simulate.ts'
 
 const USAGE = `usage: npm run simulate -- --seed N [--timeline]               one seed; a failure is shrunk
        npm run simulate -- [--seed N] --minutes M | --runs R   consecutive seeds, by default from a random one
-       npm run simulate -- --ci | --release                    the fixed seeds of CI, or of a release`
+       npm run simulate -- --ci | --release                    the fixed seeds of CI, or of a release
+       npm run simulate -- --pairs                             each lasting fault with each short one
+       npm run simulate -- --pair NAME [--timeline]            one of those`
 
 const values = readArguments()
 const first = Number(values.seed ?? randomInt(1e9))
-if (values.minutes !== undefined || values.runs !== undefined) await runMany()
-else if (values.timeline) await printTimeline(scenarioOf(first))
-else await runOne(scenarioOf(first))
+if (values.pairs) await runPairs()
+else if (values.minutes !== undefined || values.runs !== undefined) await runMany()
+else {
+  const scenario = values.pair === undefined ? scenarioOf(first) : PAIRS.get(values.pair)!
+  await (values.timeline ? printTimeline(scenario) : runOne(scenario))
+}
 
 function readArguments() {
-  const number = { type: 'string' } as const
+  const text = { type: 'string' } as const
   const flag = { type: 'boolean' } as const
   try {
     const { values } = parseArgs({
-      options: { seed: number, minutes: number, runs: number, timeline: flag, ci: flag, release: flag },
+      options: {
+        seed: text,
+        minutes: text,
+        runs: text,
+        pair: text,
+        timeline: flag,
+        ci: flag,
+        release: flag,
+        pairs: flag,
+      },
     })
+    if ((values.ci || values.release || values.pairs) && Object.keys(values).length > 1)
+      throw new Error('--ci, --release and --pairs take no other flag')
+    if (values.pair !== undefined && !PAIRS.has(values.pair))
+      throw new Error('--pair must be a name from pairs.ts, such as cannot-send/pause/3/defaults')
     if (values.ci || values.release) {
-      if (Object.keys(values).length > 1) throw new Error('--ci and --release take no other flag')
       const { first, count } = FIXED_SEEDS[values.ci ? 'ci' : 'release']
       return { ...values, seed: String(first), runs: String(count) }
     }
@@ -61,6 +79,18 @@ async function runOne(scenario: Scenario): Promise<void> {
     process.exitCode = 1
   }
   console.log(report(history, check(history)))
+}
+
+async function runPairs(): Promise<void> {
+  const failed: Scenario[] = []
+  for (const [name, scenario] of PAIRS) {
+    const [violation] = check(await simulate(scenario)).violations
+    if (violation === undefined) continue
+    console.log(`✖ ${name}: ${violation.guarantee}: ${violation.problem}`)
+    failed.push(scenario)
+  }
+  console.log(`${PAIRS.size} pairs, ${failed.length} failed`)
+  if (failed[0] !== undefined) await runOne(failed[0])
 }
 
 async function runMany(): Promise<void> {

@@ -5,6 +5,8 @@ import { nodeNames } from './network/plan.ts'
 import { type ServicePlan, type Setup, servicePlan } from './setup.ts'
 
 export interface Scenario {
+  /** The arguments of `npm run simulate` that repeat it. Default: its seed. */
+  readonly command?: string
   readonly setup: Setup
   /** A fault that stays for good ends at Infinity. */
   readonly schedule: readonly ScheduledFault[]

@@ -17,5 +17,5 @@ export async function shrink(scenario: Scenario, fails: (scenario: Scenario) => 
     const isSet = JSON.stringify(setup[name as keyof Setup] ?? value) !== JSON.stringify(value)
     if (isSet && (await fails({ setup: plainer, schedule }))) setup = plainer
   }
-  return { setup, schedule }
+  return { ...scenario, setup, schedule }
 }

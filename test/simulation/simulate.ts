@@ -13,7 +13,7 @@ const BOOT_MS = 4000
 const MAX_WATCHED = 6
 
 export async function simulate(
-  { setup, schedule }: Scenario,
+  { setup, schedule, command = `--seed ${setup.seed}` }: Scenario,
   onLog?: (atMs: number, line: string) => void,
 ): Promise<History> {
   const { services: all, apiNode, ...options } = setup
@@ -45,7 +45,7 @@ export async function simulate(
   const events = world.events
     .filter(event => isKept(event) && !isOfSharer(event))
     .map(event => ({ ...event, at: Math.max(event.at, bootMs) }))
-  return { command: `--seed ${setup.seed}`, options, services, apiNode, simulated: { addresses: all.length }, events }
+  return { command, options, services, apiNode, simulated: { addresses: all.length }, events }
 }
 
 /** An exception ends the run. Node reports unhandled rejections only afterwards, when its event loop turns again. */

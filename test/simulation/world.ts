@@ -3,16 +3,22 @@
 import { LastingErrors, type LogFields, type Logger } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
 import { Scheduler } from '../../src/testing/system/scheduler.ts'
-import { ActiveFaults } from '../framework/faults/kinds.ts'
+import { ActiveFaults, type Port } from '../framework/faults/kinds.ts'
 import { Dice } from '../framework/faults/scenario.ts'
 import type { Event, Observation } from '../framework/guarantees/history.ts'
-import { CALM } from './network/links.ts'
+import { CALM, type Filter } from './network/links.ts'
 import { Network } from './network/network.ts'
 import { addressOf, macOf } from './network/plan.ts'
 import { Segment } from './network/segment.ts'
 import type { Setup } from './setup.ts'
 
 const ignore = () => {}
+
+const PORT_NAMES: Readonly<Record<string, Port>> = {
+  'udp 7947': 'heartbeats',
+  'udp 7946': 'memberlist-udp',
+  'tcp 7946': 'memberlist-tcp',
+}
 
 /** Metrics and events decide nothing. */
 export const UNOBSERVED = {
@@ -43,7 +49,11 @@ export class World {
     this.dice = new Dice(setup.seed)
     for (const name of [...setup.nodes, 'router']) this.#machines.set(addressOf(name), name).set(macOf(name), name)
     const isCut = (from: string, to: string) => !this.faults.routes(this.machineAt(from)!, this.machineAt(to)!)
-    this.network = new Network(this.scheduler, this.dice, isCut)
+    const isFiltered: Filter = (protocol, port, from, to) => {
+      const name = PORT_NAMES[`${protocol} ${port}`]
+      return name !== undefined && this.isClosed(name, this.machineAt(from)!, this.machineAt(to)!)
+    }
+    this.network = new Network(this.scheduler, this.dice, isCut, isFiltered)
     this.network.links.conditions = { ...CALM, ...setup.conditions }
     const placeOf = (machine: string) => (machine === 'observer' ? 'client' : machine)
     this.segment = new Segment(this.scheduler, (from, to) => this.faults.passes(placeOf(from), placeOf(to)))
@@ -56,6 +66,11 @@ export class World {
   /** By its IPv4 address or its MAC. */
   machineAt(address: string): string | undefined {
     return this.#machines.get(address)
+  }
+
+  /** Whether a firewall drops what one node sends to this port of another. */
+  isClosed(port: Port, from: string, to: string): boolean {
+    return this.setup.closedPorts?.includes(port) || this.faults.closes(port, from, to)
   }
 
   reachesApi(node: string): boolean {

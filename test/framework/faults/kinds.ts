@@ -66,6 +66,12 @@ type ScriptedKind =
   /** The switch answers ARP and NDP for the node's own addresses, also when the node is off (RFC 9161). */
   | 'arp-suppressed'
   | 'api-server-stopped'
+  /** A stateless filter drops what the nodes `on` send to one port of the nodes `towards`. Only in the simulation. */
+  | 'port-closed'
+
+/** What nodes send to each other. Heartbeats and memberlist's UDP use the same port at both ends. */
+export const PORTS = ['heartbeats', 'memberlist-udp', 'memberlist-tcp', 'kubelet', 'kube-proxy', 'ping'] as const
+export type Port = (typeof PORTS)[number]
 
 export type FaultKind =
   (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number] | (typeof OVERLOAD_KINDS)[number] | ScriptedKind
@@ -77,6 +83,8 @@ export interface Fault {
   readonly on: readonly string[]
   /** The other side of a partition, or the machines that get no frames by one-way loss. */
   readonly towards?: readonly string[]
+  /** Only for `port-closed`. */
+  readonly port?: Port
 }
 
 /** In a partition or a one-way loss, the name of an API server that runs on no node. */
@@ -151,9 +159,14 @@ export class ActiveFaults {
   get dropped(): [from: string, to: string][] {
     const pairs = (from: readonly string[], to: readonly string[]) =>
       from.flatMap(a => to.map((b): [string, string] => [a, b]))
-    return this.all.flatMap(({ kind, on, towards = [] }) =>
-      kind === 'partition' ? [...pairs(on, towards), ...pairs(towards, on)] : pairs(on, towards),
-    )
+    return this.all.flatMap(({ kind, on, towards = [] }) => {
+      if (kind === 'partition') return [...pairs(on, towards), ...pairs(towards, on)]
+      return kind === 'one-way-loss' ? pairs(on, towards) : []
+    })
+  }
+
+  closes(port: Port, from: string, to: string): boolean {
+    return this.all.some(fault => fault.port === port && fault.on.includes(from) && fault.towards!.includes(to))
   }
 
   /** Whether frames get through in this direction. */
@@ -182,6 +195,6 @@ export class ActiveFaults {
   }
 }
 
-export function describeFault({ kind, on, towards }: Fault): string {
-  return [kind, on.join(), towards && `towards ${towards.join()}`].filter(Boolean).join(' ')
+export function describeFault({ kind, on, towards, port }: Omit<Fault, 'id'>): string {
+  return [kind, port, on.join(), towards && `towards ${towards.join()}`].filter(Boolean).join(' ')
 }

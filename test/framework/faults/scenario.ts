@@ -1,6 +1,6 @@
 /** What a seed stands for: the options of MetalLB, and a schedule of faults that overlap. */
 import { FakeRandom } from '../../../src/testing/system/fake-random.ts'
-import type { Fault, FaultKind } from './kinds.ts'
+import type { Fault, FaultKind, Port } from './kinds.ts'
 
 export const NODES = ['node1', 'node2', 'node3']
 
@@ -28,7 +28,7 @@ export interface Options {
   /** Features of the speaker that are turned off. */
   readonly without?: readonly (keyof typeof OFF)[]
   /** What a firewall drops between the nodes. */
-  readonly closedPorts?: readonly ('heartbeats' | 'kubelet' | 'kube-proxy' | 'ping')[]
+  readonly closedPorts?: readonly Port[]
 }
 
 const OFF = {

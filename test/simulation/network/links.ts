@@ -15,6 +15,9 @@ export interface Conditions {
 /** A switched LAN without faults. */
 export const CALM: Conditions = { loss: 0, delayMs: 0.2, jitterMs: 0.5, reorder: 0, duplicate: 0 }
 
+/** Whether a firewall drops the packets to a port, between two IP addresses. */
+export type Filter = (protocol: 'tcp' | 'udp', port: number, from: string, to: string) => boolean
+
 /** Loss, delay and cuts on the links between machines, separately for each direction. */
 export class Links {
   /** The conditions of every link. */
@@ -22,10 +25,12 @@ export class Links {
   readonly #random: Random
   /** By IP addresses. */
   readonly isCut: (from: string, to: string) => boolean
+  readonly isFiltered: Filter
 
-  constructor(random: Random, isCut: Links['isCut']) {
+  constructor(random: Random, isCut: Links['isCut'], isFiltered: Filter) {
     this.#random = random
     this.isCut = isCut
+    this.isFiltered = isFiltered
   }
 
   /** The delay of each copy of a packet that arrives; empty if it is lost. */

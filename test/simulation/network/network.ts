@@ -1,7 +1,7 @@
 import type { Datagram, DatagramSocket, Random, StreamPort } from '../../../src/ports/index.ts'
 import type { Scheduler } from '../../../src/testing/system/scheduler.ts'
 import type { Process } from '../process.ts'
-import { Links } from './links.ts'
+import { type Filter, Links } from './links.ts'
 import { Streams } from './streams.ts'
 
 interface Bound {
@@ -18,9 +18,9 @@ export class Network {
   readonly #sockets = new Map<string, Bound>()
   readonly #streams: Streams
 
-  constructor(scheduler: Scheduler, random: Random, isCut: Links['isCut']) {
+  constructor(scheduler: Scheduler, random: Random, isCut: Links['isCut'], isFiltered: Filter) {
     this.#scheduler = scheduler
-    this.links = new Links(random, isCut)
+    this.links = new Links(random, isCut, isFiltered)
     this.#streams = new Streams(scheduler, this.links, random)
   }
 
@@ -53,6 +53,7 @@ export class Network {
 
   #carry({ data, from, port }: Datagram, to: string, toPort: number): void {
     this.sent++
+    if (this.links.isFiltered('udp', toPort, from, to)) return
     const bytes = data.slice()
     for (const delay of this.links.delays(from, to))
       this.#scheduler.after(delay, () => {

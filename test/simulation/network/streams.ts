@@ -19,6 +19,8 @@ const RETRANSMIT_MS = 200
 /** A SYN is first repeated after about a second, as if it had been retried this often. */
 const SYN_RETRIES = 2
 const MAX_RETRIES = 8
+/** When the last retry of a SYN has failed. */
+const CONNECT_TIMEOUT_MS = RETRANSMIT_MS * (2 ** MAX_RETRIES - 2 ** SYN_RETRIES)
 
 /** Simulated TCP connections. Lost segments are retransmitted, which delays the data; a cut link ends in a timeout. */
 export class Streams {
@@ -87,7 +89,9 @@ export class Streams {
       listener.process.arrive(() => accepted.begin(listener.accept(accepted)))
       this.transfer(to, from, () => dialled.connect(), lost('connection timed out'))
     }
-    this.transfer(from, to, syn, lost('connection timed out'), SYN_RETRIES)
+    if (this.links.isFiltered('tcp', target.port, from, to))
+      this.scheduler.after(CONNECT_TIMEOUT_MS, lost('connection timed out'))
+    else this.transfer(from, to, syn, lost('connection timed out'), SYN_RETRIES)
     return dialled
   }
 }

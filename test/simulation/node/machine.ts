@@ -156,7 +156,7 @@ export class Machine {
       )!
       const program = port === KUBELET_PORT ? 'kubelet' : 'kube-proxy'
       const look = (isAccepted: boolean) => {
-        const isReached = world.faults.reach(this.name, target.name) && !world.setup.closedPorts?.includes(program)
+        const isReached = world.faults.reach(this.name, target.name) && !world.isClosed(program, this.name, target.name)
         const answer = isReached ? target.#answerOf(program) : undefined
         if (answer === 'accepted') timer = process.after(100, () => look(true))
         if (answer !== undefined && !(isAccepted && answer === 'accepted')) answered(answer)

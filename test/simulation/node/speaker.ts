@@ -119,7 +119,6 @@ function heartbeatsOf(
   { world, node, process: { worker } }: SpeakerSurroundings,
   options: Parameters<Host['createHeartbeats']>[0],
 ): SimulatedHeartbeats {
-  const isClosed = (port: 'heartbeats' | 'ping') => world.setup.closedPorts?.includes(port)
   return new SimulatedHeartbeats({
     ...options,
     clock: worker,
@@ -128,11 +127,11 @@ function heartbeatsOf(
     hmacs: [() => SIGNATURE],
     async open() {
       const socket = world.network.open(worker, addressOf(node), options.port)
-      if (world.setup.heartbeatsPassAsReplies) return admittingReplies(socket, worker)
-      return { ...socket, send: (...packet) => void (isClosed('heartbeats') || socket.send(...packet)) }
+      return world.setup.heartbeatsPassAsReplies ? admittingReplies(socket, worker) : socket
     },
     ping(to, replied) {
-      if (!isClosed('ping') && world.faults.reach(node, world.machineAt(to)!)) worker.after(0, replied)
+      const target = world.machineAt(to)!
+      if (!world.isClosed('ping', node, target) && world.faults.reach(node, target)) worker.after(0, replied)
     },
   })
 }

@@ -75,6 +75,13 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     during: ['reboot'],
   },
   {
+    name: 'a node that misses heartbeats stays out, although it answers memberlist',
+    file: 'control/speaker/membership/member-status.ts',
+    change: [' && !answeredMs?.has(node)', ''],
+    breaks: 'one-owner',
+    during: ['port-closed'],
+  },
+  {
     name: 'clients stay with the wrong node after a partition',
     file: 'control/speaker/membership/announce-again.ts',
     change: ['!before.members.has(node) && !before.expected.has(node)', 'false'],

@@ -4,7 +4,6 @@ import { once } from 'node:events'
 import { test } from 'node:test'
 import { Worker } from 'node:worker_threads'
 import { check } from '../../framework/guarantees/index.ts'
-import { scenarioOf } from '../seeds.ts'
 import { simulate } from '../simulate.ts'
 import { PLANTED_FAULTS } from './faults.ts'
 import type { Finding } from './search.ts'
@@ -14,7 +13,7 @@ for (const fault of PLANTED_FAULTS)
     const worker = new Worker(new URL('search.ts', import.meta.url), { workerData: fault })
     const [finding]: (Finding | undefined)[] = await once(worker, 'message')
     assert.ok(finding, `no seed of CI with ${fault.during.join(' or ')} breaks ${fault.breaks}`)
-    context.diagnostic(`seed ${finding.seed}: ${finding.problem}`)
-    const { violations } = check(await simulate(scenarioOf(finding.seed)))
-    assert.deepEqual(violations, [], `seed ${finding.seed} fails without the planted fault too`)
+    const history = await simulate(finding.scenario)
+    context.diagnostic(`${history.command}: ${finding.problem}`)
+    assert.deepEqual(check(history).violations, [], `${history.command} fails without the planted fault too`)
   })

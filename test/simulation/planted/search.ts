@@ -1,11 +1,12 @@
-/** A worker thread that loads the product with a planted fault, and posts the first seed of CI that finds it. */
+/** A worker thread that loads the product with a planted fault, and posts the first scenario of CI that finds it. */
 import { registerHooks } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
 import { check } from '../../framework/guarantees/index.ts'
+import type { Scenario } from '../scenario.ts'
 import { type PlantedFault, plantedSource, urlOf } from './faults.ts'
 
 export interface Finding {
-  readonly seed: number
+  readonly scenario: Scenario
   readonly problem: string
 }
 
@@ -16,19 +17,20 @@ registerHooks({
 })
 // A static import would load the product before the hook is there.
 const { FIXED_SEEDS, scenarioOf } = await import('../seeds.ts')
+const { PAIRS } = await import('../pairs.ts')
 const { simulate } = await import('../simulate.ts')
 
 parentPort!.postMessage(await search())
 
 async function search(): Promise<Finding | undefined> {
   const { first, count } = FIXED_SEEDS.ci
-  const scenarios = Array.from({ length: count }, (_, i) => scenarioOf(first + i))
+  const scenarios = [...Array.from({ length: count }, (_, i) => scenarioOf(first + i)), ...PAIRS.values()]
     .filter(({ schedule }) => schedule.some(({ kind }) => fault.during.includes(kind)))
     .filter(({ setup }) => fault.option === undefined || setup[fault.option])
     .sort((a, b) => a.schedule.length - b.schedule.length)
   for (const scenario of scenarios) {
     const violation = check(await simulate(scenario)).violations.find(({ guarantee }) => guarantee === fault.breaks)
-    if (violation !== undefined) return { seed: scenario.setup.seed, problem: violation.problem }
+    if (violation !== undefined) return { scenario, problem: violation.problem }
   }
   return undefined
 }
