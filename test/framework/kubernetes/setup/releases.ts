@@ -90,7 +90,8 @@ export async function cloneRelease(release: Release): Promise<void> {
   rmSync(clone, { recursive: true, force: true })
   await must(['git', 'clone', '--quiet', '--no-checkout', '.', clone])
   const inClone = (...argv: string[]) => must(['env', `--chdir=${clone}`, ...argv], { timeoutMs: 900_000 })
-  await inClone('git', 'sparse-checkout', 'set', '--no-cone', ...[...SOURCES, 'bin'].map(path => `/${path}`))
+  // The linter would read this configuration too.
+  await inClone('git', 'sparse-checkout', 'set', '--no-cone', '/*', '!/biome.*')
   await inClone('git', 'checkout', '--quiet', release.commit)
   await inClone('npm', 'run', 'image', '--', `--arch=${OWN_ARCHITECTURE}`)
 }
