@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # npm run docs: builds the manual as a web site in build/site, and serves it on this machine.
 # With --build it only builds. SITE_BASE is the path under which the site will be published, such as /metallb/.
+# SITE_REGISTRY and SITE_URL are the --registry and --url of the release whose names the commands get.
 source "$(dirname "$0")/setup.sh"
 
 [[ $# = 0 || $* = --build ]] || stop "unknown argument '$*': npm run docs takes only --build"

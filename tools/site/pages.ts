@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { LINK, linkedFiles } from './links.ts'
+import { type Release, rewritten } from './release.ts'
 
 /** The pages import Vue, so they must be below the folder that has it installed. */
 export const PAGES_FOLDER = 'tools/site/build'
@@ -26,11 +27,11 @@ export function pathOnSite(file: string): string {
   return isMarkdown(file) ? visible.replace(/README\.md$/, 'index.md') : `${visible}.md`
 }
 
-export function contentOnSite(file: string): string | Buffer {
+export function contentOnSite(file: string, release: Release | undefined): string | Buffer {
   if (isImage(file)) return readFileSync(file)
   const text = readFileSync(file, 'utf8')
   if (!isMarkdown(file)) return [`# ${file}`, `~~~~${extname(file).slice(1)}`, text.trimEnd(), '~~~~'].join('\n')
-  return text
+  return (release ? rewritten(file, text, release) : text)
     .replace(/^<!--.*?-->/gms, '')
     .replace(LINK, (link, target, anchor) => (target ? `](${pathOnSite(target)}${anchor})` : link))
 }

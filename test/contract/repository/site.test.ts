@@ -1,0 +1,36 @@
+/** The pages of the site that is built for a release. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { VERSION } from '../../../tools/manifests/version.ts'
+import { contentOnSite, filesOfSite } from '../../../tools/site/pages.ts'
+import { isForUsers, releaseIn, rewritesFor } from '../../../tools/site/release.ts'
+
+const RELEASE = { registry: 'images.test/lb', url: 'https://files.test/lb' }
+const PAGES = [...filesOfSite()].filter(page => isForUsers(page) && page.endsWith('.md'))
+const onSite = (page: string) => String(contentOnSite(page, RELEASE))
+
+test('each rewrite still finds its text', () => {
+  const texts = PAGES.map(page => readFileSync(page, 'utf8'))
+  const unused = rewritesFor(RELEASE).filter(([pattern]) => texts.every(text => text.search(pattern) === -1))
+  assert.deepEqual(unused, [])
+})
+
+test('no page has an example in place of a name, or asks for images', () => {
+  const leftOver = /no published images|example\.com\/metallb-ts|\bVERSION\b|npm run release|#images\)|git\+file/
+  for (const page of PAGES) assert.doesNotMatch(onSite(page), leftOver, page)
+})
+
+test("the commands name the release's package, chart and manifests", () => {
+  const first = `npm install --global https://files.test/lb/metallb-${VERSION}.tgz\nmetallbctl install --addresses`
+  assert.ok(onSite('README.md').includes(first))
+  const guide = onSite('docs/guide/install.md')
+  assert.ok(guide.includes(`helm install metallb oci://images.test/lb/charts/metallb --version ${VERSION} `))
+  assert.ok(guide.includes('kubectl apply -f https://files.test/lb/metallb-native'))
+  assert.match(onSite('docs/guide/switch.md'), /^metallbctl install --switch$/m)
+})
+
+test('without a release the pages stay as they are, and half of its names are an error', () => {
+  assert.match(String(contentOnSite('README.md', releaseIn({}))), /There are no published images/)
+  assert.throws(() => releaseIn({ SITE_URL: RELEASE.url }), /needs both SITE_REGISTRY and SITE_URL/)
+})
