@@ -117,7 +117,7 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
     }
   })
 
-  test('metallbctl has this version and registry, as a file, in the npm package and where the krew manifest says', async () => {
+  test('metallbctl has this version and registry: as a file, in the npm package and for krew', async () => {
     const [{ uri, sha256, bin }] = parse(read('krew-metallb.yaml')).spec.platforms
     const archive = uri.replace(`${URL}/`, '')
     await shell(`echo '${sha256}  ${archive}' | sha256sum --check
