@@ -245,6 +245,14 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'reference/addresses.md#what-the-controller-records',
   },
   {
+    name: 'former-ips',
+    subdomain: 'controller.',
+    on: 'Service',
+    value: '`namespace/name=address,…`',
+    help: 'A copy of `FormerAddresses`.',
+    guide: 'reference/addresses.md#what-the-controller-records',
+  },
+  {
     name: 'layer2-owner',
     subdomain: 'controller.',
     on: 'Service',
@@ -274,6 +282,14 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     type: 'condition',
     value: '`True`',
     help: 'Its message has the addresses that the Service has or last had.',
+    guide: 'reference/addresses.md#what-the-controller-records',
+  },
+  {
+    name: 'FormerAddresses',
+    on: 'Service',
+    type: 'condition',
+    value: '`True`',
+    help: 'Its message has the addresses that changes of the pools took from the Service, the newest first.',
     guide: 'reference/addresses.md#what-the-controller-records',
   },
   {

@@ -80,17 +80,21 @@ function renamedBehind(manager: string): Scene {
   return { stored: [WIDE, named], wanted: [pool('new', ['192.0.2.0/24']), L2] }
 }
 
-const ADDRESS = /default\/web would lose its address 192.0.2.200/
+const ADDRESS = /default\/web would lose its address: 192.0.2.200 -> /
 const ANNOUNCEMENT = /default\/web would lose the last announcement of 192.0.2.200/
 const REFUSED: Record<string, [Scene, RegExp]> = {
   'a smaller range': [{ wanted: [NARROW, L2] }, /default\/web .*from 192.0.2.0\/24 to 192.0.2.0\/25.*acceptLoss=/s],
+  'a smaller range, of which a pending Service requests the first address': [
+    { wanted: [NARROW, L2], others: [web(), service('dns', undefined, { loadBalancerIP: '192.0.2.0' })] },
+    /its address: 192.0.2.200 -> 192.0.2.1\./,
+  ],
   'no entries': [{ wanted: [] }, ADDRESS],
   'a pool for other namespaces': [{ stored: [forTeam('a')], wanted: [forTeam('b')] }, ADDRESS],
   'the removal of a DHCP pool': [{ stored: [DHCP, L2], wanted: [L2] }, ADDRESS],
   'a loss for a Service with a class': [{ wanted: [], others: [assigned(web({ loadBalancerClass: 'a' }))] }, ADDRESS],
   'another range after MetalLB was removed': [
     { stored: [], wanted: [pool('default', ['192.0.2.0/25']), L2], others: [assigned(web())] },
-    /its address 192.0.2.200 \(192.0.2.200 is in no pool\).*add a range that contains/s,
+    /its address: 192.0.2.200 -> 192.0.2.0 \(192.0.2.200 is in no pool\).*add a range that contains/s,
   ],
   'another range after upstream 0.13 was removed': [
     { stored: [], wanted: [NARROW, L2], others: [assigned(web(), 'metallb.universe.tf')] },
@@ -184,10 +188,10 @@ const switchWith = (others: KubeObject[], addressPools: KubeObject[] = []): Scen
 })
 
 const REFUSED_SWITCHES: Record<string, [Scene, RegExp]> = {
-  'an AddressPool': [switchWith([web(), NARROW, L2], [OLD_POOL]), /its address 192.0.2.200 .*AddressPool first/],
-  'only AddressPools': [switchWith([web()], [OLD_POOL]), /its address 192.0.2.200 .*AddressPool first/],
+  'an AddressPool': [switchWith([web(), NARROW, L2], [OLD_POOL]), /its address: 192.0.2.200 .*AddressPool first/],
+  'only AddressPools': [switchWith([web()], [OLD_POOL]), /its address: 192.0.2.200 .*AddressPool first/],
   "an AddressPool's successor without an advertisement": [switchWith([web(), WIDE], [OLD_POOL]), ANNOUNCEMENT],
-  'a pool whose selectors match no namespace': [switchWith([web(), forTeam('b'), L2]), /its address .*namespace/],
+  'a pool whose selectors match no namespace': [switchWith([web(), forTeam('b'), L2]), /its address: .*namespace/],
 }
 for (const [what, [scene, message]] of Object.entries(REFUSED_SWITCHES))
   test(`a switch with ${what} needs the consent`, async () => {

@@ -8,8 +8,8 @@ import { formatOffers, type Harm, type Loss, LossRefused, permits } from './loss
 
 const OLD = pool('lan', ['192.0.2.0/25'])
 const NEW = pool('lan', ['192.0.2.128/25'])
-const ADDRESS: Loss = { service: 'default/web', address: '192.0.2.1', what: 'address' }
-const ANNOUNCEMENT: Loss = { ...ADDRESS, what: 'announcement' }
+const ADDRESS: Loss = { service: 'default/web', address: '192.0.2.1', what: 'address', replacement: '192.0.2.128' }
+const ANNOUNCEMENT: Loss = { service: 'default/web', address: '192.0.2.1', what: 'announcement' }
 
 function editOf(before: KubeObject | undefined, after: KubeObject | undefined): Edit {
   return { name: nameOf((before ?? after)!), before, after, hasEntryChanged: true }
@@ -24,7 +24,7 @@ const codeOf = (harm: Harm) => /change-[\da-f]+$/.exec(new LossRefused(harm).mes
 test('a refusal names the losses, their reason, and both ways to go on', () => {
   const harm = { ...RENUMBERING, losses: [ADDRESS, { ...ANNOUNCEMENT, cause: 'no pool' }] }
   assert.deepEqual(new LossRefused(harm).message.split('\n'), [
-    'Service default/web would lose its address 192.0.2.1.',
+    'Service default/web would lose its address: 192.0.2.1 -> 192.0.2.128.',
     'Service default/web would lose the last announcement of 192.0.2.1 (no pool).',
     'That is because the values would:',
     '- change IPAddressPool lan from 192.0.2.0/25 to 192.0.2.128/25',
@@ -45,7 +45,7 @@ test('the warning of skipped edits names the command and each consent', () => {
   assert.deepEqual(formatOffers([BOTH, RENUMBERING, SILENCING]).split('\n'), [
     'IPAddressPool lan is left as it is, and differs from the values.',
     'L2Advertisement all is left as it is, and differs from the values.',
-    'Service default/web would lose its address 192.0.2.1.',
+    'Service default/web would lose its address: 192.0.2.1 -> 192.0.2.128.',
     'Service default/web would lose the last announcement of 192.0.2.1.',
     'That is because the values would:',
     '- change IPAddressPool lan from 192.0.2.0/25 to 192.0.2.128/25',

@@ -10,6 +10,8 @@ export interface Loss {
   readonly service: string
   readonly address: string
   readonly what: 'address' | 'announcement'
+  /** For a lost address: the one that the Service would get instead. Absent if it would get none. */
+  readonly replacement?: string
   /** Set if the stored configuration does not keep it either, so that the edits alone do not explain the loss. */
   readonly cause?: string
 }
@@ -23,6 +25,7 @@ export interface Harm {
 /** What Services would lose if this became the whole configuration. */
 export type FindLosses = (configuration: readonly KubeObject[]) => Loss[]
 
+/** Identifies the loss, also in the consent. It omits the replacement, which any new Service can change. */
 export function formatLoss({ service, address, what }: Loss): string {
   return `Service ${service} would lose ${what === 'address' ? 'its address' : 'the last announcement of'} ${address}`
 }
@@ -52,7 +55,10 @@ export function requireConsent(consent: string, harm: Harm): void {
 }
 
 export function explainLoss(loss: Loss): string {
-  return loss.cause === undefined ? formatLoss(loss) : `${formatLoss(loss)} (${loss.cause})`
+  const { service, address, what, replacement = 'none', cause } = loss
+  const text =
+    what === 'address' ? `Service ${service} would lose its address: ${address} -> ${replacement}` : formatLoss(loss)
+  return cause === undefined ? text : `${text} (${cause})`
 }
 
 export class LossRefused extends Error {

@@ -6,6 +6,7 @@ import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, type UsedRange } from './cluster-use.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
 import { withUsedHostParts } from './host-parts.ts'
+import { without } from './ingress.ts'
 import { type KnownLease, KnownLeases } from './known-leases.ts'
 import { holdersWithoutLease } from './leases.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
@@ -47,7 +48,7 @@ interface Held extends Holding {
   places: readonly Place[]
   pool: string
   confirmed: boolean
-  /** It may have to yield to a Service that had the address earlier. The next `assign` decides. */
+  /** It may have to yield to another Service on the address. The next `assign` decides. */
   contested: boolean
 }
 
@@ -55,7 +56,7 @@ interface Held extends Holding {
 export interface PoolsChange {
   /** False if the pools are the same as before. */
   readonly changed: boolean
-  /** Services whose pool changed, including those that lost their address. */
+  /** Services whose pool changed, including those that lost their address, and those that remember one of it. */
   readonly affected: readonly string[]
 }
 
@@ -157,9 +158,10 @@ export class Allocator {
     const fresh = states.filter(state => before.get(state.pool.name) !== state)
     for (const { pool } of [...gone, ...fresh]) this.#touched.add(pool.name)
     keepQuarantined(gone, this.#table, this.#now())
-    const affected = [...this.#held.values()].filter(({ places }) => gone.has(places[0]!.state))
-    for (const held of affected) this.#rehome(held)
-    return { changed: gone.size + fresh.length > 0, affected: affected.map(({ key }) => key) }
+    const holders = [...this.#held.values()].filter(({ places }) => gone.has(places[0]!.state))
+    for (const held of holders) this.#rehome(held)
+    const affected = new Set([...holders.map(({ key }) => key), ...this.remembered.servicesIn(fresh)])
+    return { changed: gone.size + fresh.length > 0, affected: [...affected] }
   }
 
   /** Applies the DHCP leases. Returns the Services that hold an address without one: they lose it in `assign`. */
@@ -218,8 +220,7 @@ export class Allocator {
 
   /**
    * Gives the Service exactly these addresses instead of its current ones. If that is refused, it keeps the current
-   * ones. Services that came later to an address and can share it no longer are the next in `waiting`, and lose it
-   * then.
+   * ones. Services that have to yield an address to it are the next in `waiting`, and lose it then.
    */
   assign(service: Service, addresses: readonly Address[], restored = false): Allocation | AllocationRefusal {
     const holding = holdingOf(service)
@@ -229,8 +230,8 @@ export class Allocator {
     }
     const places = this.#check(service, holding, addresses, restored)
     if (places instanceof AllocationRefusal) return places
-    const turns = turnsAt(places, before, restored ? (service.joined ?? {}) : undefined)
-    for (const place of places) for (const { key } of conflictsAt(place, holding, restored).later) this.#contest(key)
+    const turns = turnsAt(places, before, restored ? (service.joined ?? {}) : this.#turnsKept(service, addresses))
+    for (const place of places) for (const { key } of conflictsAt(place, holding, restored).yielding) this.#contest(key)
     if (before !== undefined) this.#forget(before)
     return this.#record({ ...holding, turns, addresses, places, pool: '', confirmed: false, contested: false })
   }
@@ -240,10 +241,10 @@ export class Allocator {
     this.waiting.tryAgain(key)
   }
 
-  /** After a restore, treats the Service as if it had been `before` until now: the current sharing rule applies. */
-  noteChange(before: Service): void {
-    const held = this.#held.get(before.key)
-    if (held !== undefined && !sameHolding(held, holdingOf(before))) held.contested = true
+  /** A Service that returns within its wait has its old turns, so that an undone edit makes no guest the first holder. */
+  #turnsKept({ key }: Service, addresses: readonly Address[]): Turns | undefined {
+    const wait = this.rejoinWaits.of(key)
+    return wait !== undefined && without(addresses, wait.addresses).length === 0 ? wait.turns : undefined
   }
 
   /** The status now shows the addresses that the Service holds. */
@@ -288,7 +289,7 @@ export class Allocator {
   }
 
   #withLast(service: Service): Holding {
-    return { ...holdingOf(service), last: this.remembered.of(service) }
+    return { ...holdingOf(service), last: this.remembered.preferredBy(service) }
   }
 
   /** Records what the Service waits for. */
@@ -312,7 +313,6 @@ export class Allocator {
     state.services++
     countNamespace(state, held.key, 1)
     this.#held.set(held.key, held)
-    this.remembered.forget(held.key)
     this.sharingKeys.add(held)
     this.#touched.add(held.pool)
     return held
@@ -345,7 +345,7 @@ export class Allocator {
   }
 }
 
-/** A Service keeps its turn on an address that it holds. `recorded` are the turns in its status, after a start. */
+/** A Service keeps its turn on an address that it holds. `recorded` are its earlier turns, if it had the address before. */
 function turnsAt(places: readonly Place[], before: Held | undefined, recorded: Turns | undefined): Turns | undefined {
   const turnAt = (place: Place) => {
     const use = useAt(place)

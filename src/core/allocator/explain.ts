@@ -9,7 +9,7 @@ import { withPrefixes } from './host-parts.ts'
 import { graceReasons } from './missing-pool.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
-import { lastAddressReasons } from './returning.ts'
+import { formerAddressReasons, lastAddressReasons } from './returning.ts'
 import { selectAddresses } from './select-addresses.ts'
 import { WITHIN_NAMESPACE } from './share.ts'
 
@@ -47,7 +47,7 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
       sharedWith: sharedWith.filter(key => key !== service.key),
       next: [],
       summary: `holds ${addresses.map(formatAddress).join(', ')} from pool ${held.pool}, ${why(service)}`,
-      reasons: poolReasons(allocator, service, held.pool),
+      reasons: [...formerAddressReasons(allocator, service), ...poolReasons(allocator, service, held.pool)],
     }
   }
   if (service.type !== 'LoadBalancer')

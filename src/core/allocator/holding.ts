@@ -36,26 +36,36 @@ export function useAt({ state, family, rank }: Place): Use | undefined {
 /** The other Services on an address that cannot share it with a Service. */
 interface Conflicts {
   /** The Service has to yield to these. */
-  readonly earlier: readonly Holding[]
+  readonly staying: readonly Holding[]
   /** These have to yield to the Service. */
-  readonly later: readonly Holding[]
+  readonly yielding: readonly Holding[]
 }
 
-/** `restored` is as in `sharesWith`. A Service that does not hold the address yet comes last. */
+/**
+ * A Service whose own edit causes a conflict yields, so that the others keep their address. After a change of its key,
+ * and if no edit is known, the later Service yields: so the first holder can get rid of the others. A Service that does
+ * not hold the address yet comes last. `restored` is as in `sharesWith`.
+ */
 export function conflictsAt(place: Place, holding: Holding, restored: boolean): Conflicts {
   const use = useAt(place)
   const { pool } = place.state
   const inConflict = (a: Holding, b: Holding) => a.key !== b.key && !canShare(pool, a, b, restored)
   const hasConflict = use !== undefined && [...use.holders.values()].some(other => inConflict(other, holding))
-  if (!hasConflict) return { earlier: [], later: [] }
+  if (!hasConflict) return { staying: [], yielding: [] }
   const holders = inTurn(use, place.family)
   const own = holders.findIndex(({ key }) => key === holding.key)
-  if (own < 0) return { earlier: holders.filter(other => inConflict(other, holding)), later: [] }
+  const conflicting = holders.filter(other => inConflict(other, holding))
+  if (own < 0) return { staying: conflicting, yielding: [] }
   // A holder in conflict with the first one is about to leave, and pushes no other Service out.
-  const staying = holders.slice(0, own).filter(other => !inConflict(other, holders[0]!))
+  const earlier = holders.slice(0, own).filter(other => !inConflict(other, holders[0]!))
+  const later = holders.slice(own + 1)
+  const unedited = holders[own]!
+  const keepsKey = unedited.share.sharing === holding.share.sharing
+  const protectedFromEdit = keepsKey ? later.filter(other => !inConflict(other, unedited)) : []
+  const stays = new Set([...earlier, ...protectedFromEdit])
   return {
-    earlier: staying.filter(other => inConflict(other, holding)),
-    later: holders.slice(own).filter(other => inConflict(other, holding)),
+    staying: conflicting.filter(other => stays.has(other)),
+    yielding: later.filter(other => !stays.has(other) && inConflict(other, holding)),
   }
 }
 
@@ -82,8 +92,8 @@ export function sharingObjection(
   address: Address,
   restored: boolean,
 ): AllocationRefusal | undefined {
-  const { earlier } = conflictsAt(place, holding, restored)
-  if (earlier.length === 0) return undefined
+  const { staying } = conflictsAt(place, holding, restored)
+  if (staying.length === 0) return undefined
   const { pool } = place.state
   const needs = [{ kind: 'address', ...address } as const]
   const refusal = (reasons: readonly Reason[]) => {
@@ -92,11 +102,11 @@ export function sharingObjection(
     const inUseBy = `can't change sharing key for ${quote(service.key)}, address also in use by`
     return new AllocationRefusal(`${inUseBy} ${names.join(',')}`, reasons, needs, `${inUseBy} ${shown.join(',')}`)
   }
-  if (earlier.some(other => keepsApart(pool, other, holding))) return refusal([namespaceReason(pool)])
-  const others = earlier.filter(({ share }) => !sharesWith(pool, share, holding.share, restored))
+  if (staying.some(other => keepsApart(pool, other, holding))) return refusal([namespaceReason(pool)])
+  const others = staying.filter(({ share }) => !sharesWith(pool, share, holding.share, restored))
   if (others.length > 0)
     return refusal(others.map(({ key, share }) => sharingReason(service, holding.share, key, share)))
-  const holder = earlier[0]!
+  const holder = staying[0]!
   const port = commonPort(holding, holder)!
   return new AllocationRefusal(portClashText(port, address), [portReason(service, port, holder.key)], needs)
 }

@@ -1,4 +1,7 @@
-/** The record of a Service's last addresses. Tenants can supply it, so it is a preference and grants nothing. */
+/**
+ * The records of a Service's addresses: the last ones, which it has or had until it became pending, and the former ones,
+ * which changes of the configuration took from it. Tenants can supply both, so they are preferences and grant nothing.
+ */
 import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
@@ -8,6 +11,9 @@ import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 /** More than a status ever has: 8 of each family, and those under old prefixes. */
 const MAX_RECORDED = 64
 
+/** So many changes in a row can be undone. */
+const MAX_CHANGES = 4
+
 /**
  * The addresses in the status count before the record, which controllers of upstream and of 0.1.0 do not update. A
  * record that has them and more is that of a Service that waits to share the others again.
@@ -16,19 +22,33 @@ export function lastAddresses(service: Service): Address[] {
   if (service.type !== 'LoadBalancer') return []
   const isOurs = recordOf(service, 'pool') !== undefined
   const shown = isOurs ? shownIngress(service).filter(address => address !== undefined) : []
-  const recorded = recordedAddresses(service)
+  const recorded = recordedAddresses(service, 'lastIps')
   const hasMore = recorded.length > shown.length && without(shown, recorded).length === 0
   return firstOfEachFamily(hasMore ? recorded : shown, addressesPerFamily(service))
 }
 
+/** The newest first. */
+export function formerAddresses(service: Service): Address[] {
+  return service.type === 'LoadBalancer' ? recordedAddresses(service, 'formerIps') : []
+}
+
+/** Puts the addresses that were just taken before the older ones, and drops the oldest. */
+export function withTaken(service: Service, taken: readonly Address[], older: readonly Address[]): Address[] {
+  return firstOfEachFamily([...taken, ...without(older, taken)], MAX_CHANGES * addressesPerFamily(service))
+}
+
 /** A manifest that was copied under another name has the original's record, which does not count. */
-function recordedAddresses(service: Service): Address[] {
-  const [owner, list = ''] = recordOf(service, 'lastIps')?.split('=', 2) ?? []
+export function recordedAddresses(service: Service, record: 'lastIps' | 'formerIps'): Address[] {
+  const [owner, list = ''] = recordOf(service, record)?.split('=', 2) ?? []
   return owner === service.key ? list.split(',', MAX_RECORDED).flatMap(text => parseAddress(text) ?? []) : []
 }
 
 /** The record for a Service that gets these addresses, or none. */
 export function lastIpsOf(service: Service, addresses: readonly Address[]): string | undefined {
-  const last = addresses.length > 0 ? addresses : lastAddresses(service)
-  return last.length === 0 ? undefined : `${service.key}=${last.map(formatAddress).join()}`
+  return formatRecord(service, addresses.length > 0 ? addresses : lastAddresses(service))
+}
+
+/** Undefined if there is nothing to record. */
+export function formatRecord({ key }: Service, addresses: readonly Address[]): string | undefined {
+  return addresses.length === 0 ? undefined : `${key}=${addresses.map(formatAddress).join()}`
 }

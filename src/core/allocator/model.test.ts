@@ -58,12 +58,15 @@ class Simple {
     return serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, labels)
   }
 
-  /** Whether the Service can share the address with all that came before it and stay. */
+  /** Whether the Service can share the address with all that came before it and stay, and its edit harms no other. */
   usable(address: string, service: Service): boolean {
     const keys = this.arrivals.get(address) ?? []
     const own = keys.indexOf(service.key)
     const holders = keys.slice(0, own < 0 ? undefined : own).map(key => this.held.get(key)!.service)
     const staying = holders.filter((other, index) => own < 0 || index === 0 || canShare(other, holders[0]!))
+    const unedited = own < 0 ? service : this.held.get(service.key)!.service
+    const later = own < 0 ? [] : keys.slice(own + 1).map(key => this.held.get(key)!.service)
+    if (keyOf(unedited) === keyOf(service)) staying.push(...later.filter(other => canShare(unedited, other)))
     return staying.every(other => canShare(service, other))
   }
 
@@ -184,12 +187,16 @@ class Simple {
   }
 }
 
+function keyOf({ annotations }: Service): string {
+  return annotations['metallb.io/allow-shared-ip'] ?? ''
+}
+
 function canShare(service: Service, other: Service): boolean {
-  const key = service.annotations['metallb.io/allow-shared-ip'] ?? ''
+  const key = keyOf(service)
   const backend = ({ localTrafficPolicy, selector, namespace }: Service) =>
     localTrafficPolicy && selector.app ? `${namespace} ${selector.app}` : ''
   const free = service.ports.every(({ port }) => other.ports.every(taken => taken.port !== port))
-  const same = key !== '' && other.annotations['metallb.io/allow-shared-ip'] === key
+  const same = key !== '' && keyOf(other) === key
   return same && free && backend(service) === backend(other)
 }
 

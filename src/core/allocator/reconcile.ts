@@ -8,7 +8,7 @@ import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
 import { withHostParts } from './host-parts.ts'
 import { inRequestedFamilies, shownIngress } from './ingress.ts'
-import { lastIpsOf } from './last-addresses.ts'
+import { formatRecord, lastIpsOf } from './last-addresses.ts'
 import { graceReasons, missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -23,6 +23,7 @@ import {
 } from './request.ts'
 import type { AllocationResult } from './result.ts'
 import { ResultBuilder } from './result-builder.ts'
+import { formerAfter } from './returning.ts'
 import { quoteList } from './text.ts'
 import { joinedAmong } from './turns.ts'
 
@@ -40,6 +41,11 @@ export interface ReconcileOptions {
   readonly noPoolsHint?: string
 }
 
+export interface ReconcileResult extends AllocationResult {
+  /** The former addresses to record. Undefined: the record is removed. */
+  readonly formerIps: string | undefined
+}
+
 /**
  * Updates the allocator for one Service. The caller writes the result to the API and records the needs in `waiting`.
  */
@@ -47,12 +53,14 @@ export function reconcileService(
   allocator: Allocator,
   service: Service,
   options: ReconcileOptions = {},
-): AllocationResult {
+): ReconcileResult {
   const result = new Reconciliation(allocator, service, options).run()
+  const former = formerAfter(allocator, service, result.addresses)
   const hasAddress = allocator.allocationOf(service.key) !== undefined
-  if (!hasAddress) allocator.remembered.add(service)
+  if (hasAddress) allocator.remembered.set(service.key, former)
+  else allocator.remembered.add(service)
   if (result.waitMs === undefined) allocator.endRejoinWait(service.key, hasAddress)
-  return result
+  return { ...result, formerIps: formatRecord(service, former) }
 }
 
 class Reconciliation {

@@ -1,7 +1,8 @@
 import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
+import type { Turns } from './space.ts'
 
-/** How long a Service that lost a shared address takes no other one, in case its sharers get the same change. */
+/** How long a Service that lost a shared address takes no other: the edit may be undone, or the others may get it too. */
 export const REJOIN_WAIT_MS = 15_000
 
 /** What a Service had before it lost a shared address. */
@@ -10,6 +11,8 @@ export interface FormerAllocation {
   readonly pool: string
   /** Its status showed the addresses. Otherwise only its record names them, which a tenant can write. */
   readonly isProven: boolean
+  /** Its turns on the addresses. Undefined if it lost them before this controller started. */
+  readonly turns: Turns | undefined
 }
 
 export interface RejoinWait extends FormerAllocation {

@@ -1,10 +1,11 @@
 /**
- * Services that share an address are changed one after another, so for a moment their keys or traffic policies differ.
- * The later one loses the address then, as in any conflict. But it takes no other for a while, and so can come back.
+ * Services that share an address are changed one after another, so for a moment their keys, traffic policies or ports
+ * do not fit. One of them loses the address then, as after a mistaken edit. But it takes no other for a while, and so
+ * can come back.
  */
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import type { Reason } from '../reasons/reason.ts'
+import type { Reason, ReasonCode } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { inRequestedFamilies, shownIngress, without } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -12,17 +13,22 @@ import { type FormerAllocation, REJOIN_WAIT_MS } from './rejoin-waits.ts'
 import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
 import type { ResultBuilder } from './result-builder.ts'
 import { shareKeyOf } from './share.ts'
+import type { Turns } from './space.ts'
 
 /** Brings one Service back to the shared address that it has lost, or lets it wait for that. */
 export class Rejoining {
   readonly #allocator: Allocator
   readonly #service: Service
   readonly #result: ResultBuilder
+  /** Those from before this reconciliation, in which the Service may lose its addresses. */
+  readonly #turns: Turns | undefined
 
   constructor(allocator: Allocator, service: Service, result: ResultBuilder) {
     this.#allocator = allocator
     this.#service = service
     this.#result = result
+    const held = allocator.allocationOf(service.key)
+    this.#turns = held && (held.turns ?? {})
   }
 
   /** Returns for how many more milliseconds the Service must get no other address, or 0. */
@@ -57,11 +63,11 @@ export class Rejoining {
   #formerAllocation(): FormerAllocation | undefined {
     const known = this.#allocator.rejoinWaits.of(this.#service.key)
     if (known !== undefined) return known
-    const addresses = this.#allocator.remembered.of(this.#service)
+    const addresses = this.#allocator.remembered.lastOf(this.#service)
     const pool = addresses[0] && this.#allocator.poolAt(addresses[0])
     if (pool === undefined) return undefined
     const shown = shownIngress(this.#service).filter(address => address !== undefined)
-    return { addresses, pool: pool.name, isProven: without(addresses, shown).length === 0 }
+    return { addresses, pool: pool.name, isProven: without(addresses, shown).length === 0, turns: this.#turns }
   }
 
   #requestsOther({ addresses, pool }: FormerAllocation): boolean {
@@ -84,9 +90,11 @@ export class Rejoining {
   }
 }
 
-/** A missing key, a common port or a pool's limit keeps Services apart even if all get the same change. */
+const SHARING_CONFLICTS: readonly ReasonCode[] = ['noSharingKey', 'sharingKeyDiffers', 'backendsDiffer', 'portInUse']
+
+/** Whether an edit of the Services can end the objections. A pool's limit keeps them apart in any case. */
 export function mayShareAgain(objections: readonly Reason[]): boolean {
-  return objections.every(({ code }) => code === 'sharingKeyDiffers' || code === 'backendsDiffer')
+  return objections.every(({ code }) => SHARING_CONFLICTS.includes(code))
 }
 
 function waitReason(lost: readonly Address[]): Reason {

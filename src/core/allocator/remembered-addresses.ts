@@ -1,24 +1,45 @@
 import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { hostPartOf } from '../link-prefix/index.ts'
-import { lastAddresses } from './last-addresses.ts'
-import { PoolTable } from './table.ts'
+import { formerAddresses, lastAddresses } from './last-addresses.ts'
+import { type PoolState, PoolTable } from './table.ts'
 
-/** The last addresses of Services that have none now. A pool gives them to other Services last. */
+/**
+ * The former addresses of all Services, and the last addresses of those that have none now. A pool gives them to other
+ * Services last.
+ */
 export class RememberedAddresses {
   readonly #byService = new Map<string, readonly Address[]>()
   #table = new PoolTable([])
 
   /** The last addresses of any Service, as the allocator holds them. */
-  of(service: Service): Address[] {
-    return lastAddresses(service).map(address => this.#asHeld(address))
+  lastOf(service: Service): Address[] {
+    return lastAddresses(service).map(address => this.asHeld(address))
   }
 
+  /** The last addresses of any Service and then its former ones, as the allocator holds them. */
+  preferredBy(service: Service): Address[] {
+    return lastAndFormer(service).map(address => this.asHeld(address))
+  }
+
+  /** For a Service that holds no address. */
   add(service: Service): void {
-    this.forget(service.key)
-    const addresses = lastAddresses(service)
-    if (addresses.length > 0) this.#byService.set(service.key, addresses)
+    this.set(service.key, lastAndFormer(service))
+  }
+
+  set(key: string, addresses: readonly Address[]): void {
+    this.forget(key)
+    if (addresses.length > 0) this.#byService.set(key, addresses)
     this.#count(addresses, 1)
+  }
+
+  /** The Services that remember an address of one of these pools. */
+  servicesIn(states: readonly PoolState[]): string[] {
+    const isInPools = (address: Address) => {
+      const place = this.#table.find(this.asHeld(address))
+      return place !== undefined && states.includes(place.state)
+    }
+    return [...this.#byService].filter(([, addresses]) => addresses.some(isInPools)).map(([key]) => key)
   }
 
   forget(key: string): void {
@@ -35,15 +56,19 @@ export class RememberedAddresses {
 
   #count(addresses: readonly Address[], by: 1 | -1): void {
     for (const address of addresses) {
-      const place = this.#table.find(this.#asHeld(address))
+      const place = this.#table.find(this.asHeld(address))
       place?.state.spaces[place.family].countRemembered(place.rank, by)
     }
   }
 
   /** The prefix of a link may have changed since the address was recorded. */
-  #asHeld(address: Address): Address {
+  asHeld(address: Address): Address {
     if (address.family !== 'ipv6' || this.#table.find(address) !== undefined) return address
     const hostPart = hostPartOf(address)
     return this.#table.find(hostPart)?.state.pool.linkPrefix === undefined ? address : hostPart
   }
+}
+
+function lastAndFormer(service: Service): Address[] {
+  return [...lastAddresses(service), ...formerAddresses(service)]
 }

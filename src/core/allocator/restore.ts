@@ -3,6 +3,7 @@ import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { withHostParts } from './host-parts.ts'
+import { formerAddresses } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { byArrival } from './turns.ts'
 
@@ -15,7 +16,7 @@ export interface RestoredAllocations {
 
 /**
  * After a start, each Service gets back the valid addresses in its status, before new addresses are assigned. The
- * last addresses of the others are noted.
+ * addresses that Services remember are noted.
  */
 export function restoreAllocations(allocator: Allocator, services: readonly Service[]): RestoredAllocations {
   const holders = services.filter(({ type, ingress }) => type === 'LoadBalancer' && ingress.length > 0).sort(byArrival)
@@ -28,8 +29,10 @@ export function restoreAllocations(allocator: Allocator, services: readonly Serv
     if (refusal === undefined) held++
     else refused.push({ service, reasons: refusal.reasons })
   }
-  for (const service of services)
+  for (const service of services) {
     if (allocator.allocationOf(service.key) === undefined) allocator.remembered.add(service)
+    else allocator.remembered.set(service.key, formerAddresses(service))
+  }
   return { held, refused }
 }
 

@@ -9,6 +9,7 @@ import { shows } from './ingress.ts'
 import { lastIpsOf } from './last-addresses.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
+import { formerAddressReasons } from './returning.ts'
 import { quoteAddresses } from './text.ts'
 import { joinedAmong } from './turns.ts'
 import { allocationWarnings } from './warnings.ts'
@@ -64,6 +65,10 @@ export class ResultBuilder {
     for (const message of prefixChanges(this.#allocator, this.#service, assigned)) {
       this.event({ type: 'Normal', reason: 'PrefixChanged', message })
       this.log('info', { event: 'prefixChanged', msg: message })
+    }
+    for (const reason of formerAddressReasons(this.#allocator, this.#service)) {
+      this.reasons.push(reason)
+      this.event({ type: 'Normal', reason: 'FormerAddressAvailable', message: reason.message, lasts: true })
     }
     const held = this.#allocator.allocationOf(this.#service.key)
     const pool = held?.pool

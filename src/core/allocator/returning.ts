@@ -1,12 +1,39 @@
-/** Whether a Service without an address gets its last one again. */
+/** Which addresses a Service remembers, and whether it gets them again. */
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import type { Reason } from '../reasons/reason.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
+import { type Reason, worded } from '../reasons/reason.ts'
+import { admits } from './admission.ts'
 import type { Allocator } from './allocator.ts'
+import { without } from './ingress.ts'
+import { formerAddresses, lastAddresses, recordedAddresses, withTaken } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
-import { choiceOf, familyRequestOf, requestedPool } from './request.ts'
+import { addressesPerFamily, choiceOf, familyRequestOf, firstOfEachFamily, requestedPool } from './request.ts'
+import { familiesIn } from './selection.ts'
 
-/** Whether automatic choice would give the Service one of its last addresses now. */
+/** The former addresses of a Service whose status gets these addresses now. */
+export function formerAfter(allocator: Allocator, service: Service, addresses: readonly Address[]): Address[] {
+  const { remembered } = allocator
+  const kept = addresses.map(address => remembered.asHeld(address))
+  const isLost = (address: Address) => !isAmong(kept, remembered.asHeld(address))
+  const lost = lastAddresses(service).filter(isLost)
+  // An address that another program wrote into the status was never the Service's own.
+  const recorded = recordedAddresses(service, 'lastIps')
+  const keepsRecorded = recorded.length > 0 && !recorded.some(isLost)
+  // Both families come from one pool, so the loss of one address can take the other along.
+  const isTaken = !keepsRecorded && lost.some(address => isWithdrawn(allocator, service, remembered.asHeld(address)))
+  return withTaken(service, isTaken ? lost : [], formerAddresses(service).filter(isLost))
+}
+
+/** Whether the pools no longer offer the address to the Service, as opposed to the Service asking for another. */
+function isWithdrawn(allocator: Allocator, service: Service, address: Address): boolean {
+  const pool = allocator.poolAt(address)
+  if (pool === undefined || !admits(pool, service)) return true
+  const requested = requestedPool(service)
+  return requested !== undefined && requested !== pool.name && requested === recordOf(service, 'pool')
+}
+
+/** Whether automatic choice would give the Service one of its last or former addresses now. */
 export function canReturn(allocator: Allocator, service: Service): boolean {
   const last = preferred(allocator, service)
   if (last.length === 0) return false
@@ -19,14 +46,22 @@ export function canReturn(allocator: Allocator, service: Service): boolean {
 /** Whether the Service will get another address because other Services have its last one. */
 export function isDisplaced(allocator: Allocator, service: Service): boolean {
   const isTaken = (address: Address) => allocator.holdersOf(address).some(key => key !== service.key)
-  return preferred(allocator, service).some(isTaken) && !canReturn(allocator, service)
+  const wantsTaken = choiceOf(service) !== 0 && allocator.remembered.lastOf(service).some(isTaken)
+  return wantsTaken && !canReturn(allocator, service)
 }
 
-/** Says that the chosen addresses are the last ones, or why they are not. Nothing if the status shows an address. */
+/**
+ * Says that the chosen addresses are the last or former ones, or why they are not. If the status still shows the last
+ * ones, their refusal has said that already.
+ */
 export function lastAddressReasons(allocator: Allocator, service: Service, chosen: readonly Address[]): Reason[] {
-  if (service.ingress.length > 0) return []
-  const last = preferred(allocator, service)
+  if (choiceOf(service) === 0) return []
+  const last = allocator.remembered.lastOf(service)
+  const former = without(preferred(allocator, service), last)
   return chosen.flatMap((address): Reason | [] => {
+    if (isAmong(former, address))
+      return { code: 'lastAddress', message: `${formatAddress(address)} is a former address of the service` }
+    if (service.ingress.length > 0) return []
     if (isAmong(last, address))
       return { code: 'lastAddress', message: `${formatAddress(address)} is the last address of the service` }
     const lost = last.find(({ family }) => family === address.family)
@@ -46,9 +81,39 @@ function whyLost(allocator: Allocator, service: Service, address: Address): stri
   return `which pool ${pool.name} gives it only on request`
 }
 
+/**
+ * A Service whose address is valid is never moved, even if it could have a former one again. This tells its owner how
+ * to get that back. No annotation requests several addresses of one family.
+ */
+export function formerAddressReasons(allocator: Allocator, service: Service): Reason[] {
+  const held = allocator.allocationOf(service.key)?.addresses
+  if (held === undefined || choiceOf(service) === 0 || addressesPerFamily(service) > 1) return []
+  const recorded = formerAddresses(service).map(address => allocator.remembered.asHeld(address))
+  const former = without(recorded, held).filter(address => isGranted(allocator, service, [address]))
+  for (const newest of former) {
+    const inPool = [...former, ...held].filter(address => allocator.poolAt(address) === allocator.poolAt(newest))
+    const request = firstOfEachFamily(inPool, 1)
+    if (request.length < held.length || !isGranted(allocator, service, request)) continue
+    const lost = without(request, held).map(formatAddress).join(' and ')
+    const statement = `a change of the configuration took ${lost} from the service, which can go back`
+    const fix = `set the annotation metallb.io/loadBalancerIPs: ${request.map(formatAddress).join()}`
+    return [{ code: 'formerAddressAvailable', ...worded({ statement, fix }) }]
+  }
+  return []
+}
+
+/** Whether the Service would get these addresses if it requested them. */
+function isGranted(allocator: Allocator, service: Service, addresses: readonly Address[]): boolean {
+  const request = familyRequestOf(service)
+  const pool = allocator.check(service, addresses)
+  if (request instanceof AllocationRefusal || pool instanceof AllocationRefusal) return false
+  const hasFamilies = addresses.every(({ family }) => familiesIn(request).includes(family))
+  return hasFamilies && (requestedPool(service) ?? pool.name) === pool.name
+}
+
 /** A request for certain addresses replaces the preference. */
 function preferred(allocator: Allocator, service: Service): Address[] {
-  return choiceOf(service) === 0 ? [] : allocator.remembered.of(service)
+  return choiceOf(service) === 0 ? [] : allocator.remembered.preferredBy(service)
 }
 
 function isAmong(addresses: readonly Address[], address: Address): boolean {

@@ -37,8 +37,8 @@ export function candidatesOf(states: readonly PoolState[]): Candidates {
 type Offer = Readonly<Partial<Record<Family, Address>>>
 
 /**
- * Automatic choice. The pool that can give the Service its last address is tried first. Then all pools with a
- * serviceAllocation (`pinned`) are tried, and then the others (`open`).
+ * Automatic choice. The pools that can give the Service an address that it remembers are tried first. Then all pools
+ * with a serviceAllocation (`pinned`) are tried, and then the others (`open`).
  */
 export function chooseAny(
   candidates: Candidates,
@@ -49,10 +49,10 @@ export function chooseAny(
   const { pinned, open } = candidates
   const owner = pinned.find(({ pool }) => isExclusive(pool, service))
   const tiers = owner ? [pinned] : [pinned, open]
-  const hasLast = ({ spaces }: PoolState) => familiesIn(request).some(one => spaces[one].lastUsable(holding).length > 0)
-  if (holding.last?.length) tiers.unshift(tiers.flat().filter(hasLast))
-  for (const states of allowsDual(service, request) ? tiers : []) {
-    const chosen = tryPools(sharedFirst(states, holding, request), service, holding, request)
+  const remembered = holding.last?.length ? poolsOfRemembered(tiers.flat(), holding, request) : []
+  for (const states of allowsDual(service, request) ? [remembered, ...tiers] : []) {
+    const ordered = states === remembered ? states : sharedFirst(states, holding, request)
+    const chosen = tryPools(ordered, service, holding, request)
     if (chosen !== undefined) return chosen
   }
   const others = open.map(state =>
@@ -61,6 +61,16 @@ export function chooseAny(
   const reasons = [...pinned.map(state => passedOver(state, service, holding, request)), ...others]
   const needs = familiesIn(request).map((family): Need => ({ kind: 'auto', family, both: needsBoth(request) }))
   return new AllocationRefusal('no available IPs', reasons, needs)
+}
+
+/** The pools with a usable address that the Service remembers. That of the newest address comes first. */
+function poolsOfRemembered(states: readonly PoolState[], holding: Holding, request: FamilyRequest): PoolState[] {
+  const wanted = (holding.last ?? []).filter(({ family }) => familiesIn(request).includes(family))
+  const offering = wanted.flatMap(address => {
+    const withOne = { ...holding, last: [address] }
+    return states.filter(({ spaces }) => spaces[address.family].lastUsable(withOne).length > 0)
+  })
+  return [...new Set(offering)]
 }
 
 /** Puts first the pools in which the Service can join others with its sharing key. */

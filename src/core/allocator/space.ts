@@ -19,7 +19,7 @@ export interface Holding {
   readonly ports: readonly string[]
   readonly share: ShareKey
   readonly turns?: Turns | undefined
-  /** While addresses are chosen: those that the Service last had. */
+  /** While addresses are chosen: those that the Service remembers, the newest first. */
   readonly last?: readonly Address[]
 }
 
@@ -49,7 +49,7 @@ export class Space {
   readonly #avoidBuggyIPs: boolean
   readonly #sharing: SharingRules
   readonly #free: FreeRanks
-  /** By rank: how many Services without an address last had it. */
+  /** By rank: how many Services remember it. */
   readonly #remembered = new Map<bigint, number>()
   /** The free ranks that are not among those. */
   readonly #unremembered: FreeRanks

@@ -1,4 +1,4 @@
-/** When Services can share an address no longer, the one that came first keeps it, whatever their age. */
+/** When Services can share an address no longer, the edit and the order of their arrival decide, whatever their age. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { allocate, allocatorOf, annotated, type ServiceChange, service } from '../../testing/controller/allocator.ts'
@@ -34,11 +34,18 @@ test('a Service that takes the port of an earlier one leaves', () => {
   assert.equal(allocator.waiting.next(), undefined)
 })
 
-test('a Service that takes the port of a later one stays, and that one leaves next', () => {
+test('a Service that takes the port of a later one leaves too', () => {
   const allocator = shared()
-  assert.deepEqual(allocate(allocator, sharer('b', { ...SHOWN, ports: sharer('a').ports })), ['10.0.0.1'])
-  assert.deepEqual([allocator.waiting.next(), allocator.waiting.next()], ['default/a', undefined])
-  assert.deepEqual(allocate(allocator, sharer('a', SHOWN)), ['10.0.0.2'])
+  assert.deepEqual(allocate(allocator, sharer('b', { ...SHOWN, ports: sharer('a').ports })), ['10.0.0.2'])
+  assert.equal(allocator.waiting.next(), undefined)
+})
+
+test('the first Service stays with a new key, even if it is edited again before the others leave', () => {
+  const allocator = shared()
+  const otherKey = { ...SHOWN, ...annotated({ 'allow-shared-ip': 'new' }) }
+  assert.deepEqual(allocate(allocator, sharer('c', otherKey)), ['10.0.0.1'])
+  assert.deepEqual(allocate(allocator, sharer('c', { ...otherKey, ports: sharer('a').ports })), ['10.0.0.1'])
+  assert.deepEqual([allocator.waiting.next(), allocator.waiting.next()], ['default/b', 'default/a'])
 })
 
 test('a Service that has to leave pushes no later one out', () => {

@@ -1,4 +1,4 @@
-/** The order in which Services came to an address. When they can share it no longer, the earlier one keeps it. */
+/** The order in which Services came to an address. `conflictsAt` says when the earlier one keeps it. */
 import type { Address, Family } from '../ip/index.ts'
 import { byAge, type Service } from '../kubernetes/service.ts'
 import { firstOfEachFamily } from './request.ts'

@@ -2,11 +2,19 @@
  * What the controller remembers about a Service. Each record is a condition, with the value as its message, because the
  * status survives `kubectl replace` and tools that reset annotations. An annotation holds a copy.
  */
-import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION, POOL_ANNOTATION, type RecordName, type Service } from './service.ts'
+import {
+  FORMER_IPS_ANNOTATION,
+  LAST_IPS_ANNOTATION,
+  OWNER_ANNOTATION,
+  POOL_ANNOTATION,
+  type RecordName,
+  type Service,
+} from './service.ts'
 
 export const RECORDS: Readonly<Record<RecordName, { readonly condition: string; readonly annotation: string }>> = {
   pool: { condition: 'metallb.io/AllocatedFromPool', annotation: POOL_ANNOTATION },
   lastIps: { condition: 'metallb.io/LastAddresses', annotation: LAST_IPS_ANNOTATION },
+  formerIps: { condition: 'metallb.io/FormerAddresses', annotation: FORMER_IPS_ANNOTATION },
   layer2Owner: { condition: 'metallb.io/Layer2Owner', annotation: OWNER_ANNOTATION },
 }
 

@@ -58,7 +58,7 @@ export interface Service {
   readonly records?: Readonly<Partial<Record<RecordName, StatusRecord>>>
 }
 
-export type RecordName = 'pool' | 'lastIps' | 'layer2Owner'
+export type RecordName = 'pool' | 'lastIps' | 'formerIps' | 'layer2Owner'
 
 export interface StatusRecord {
   readonly value: string
@@ -141,10 +141,16 @@ export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
  */
 export const LAST_IPS_ANNOTATION = 'controller.metallb.io/last-ips'
 
+/**
+ * The addresses that changes of the configuration took from the Service, the newest first, in the same form. It is a
+ * record of its own, so that controllers up to 0.6.0 neither read nor overwrite it.
+ */
+export const FORMER_IPS_ANNOTATION = 'controller.metallb.io/former-ips'
+
 /** With `--no-fail-back`: the node that announces the Service by layer 2, and goes on doing so. */
 export const OWNER_ANNOTATION = 'controller.metallb.io/layer2-owner'
 
-const COPIES = [LAST_IPS_ANNOTATION, OWNER_ANNOTATION]
+const COPIES = [LAST_IPS_ANNOTATION, FORMER_IPS_ANNOTATION, OWNER_ANNOTATION]
 
 /** The copies of the controller's records that upstream does not write. */
 export function recordsIn(annotations: Service['annotations'] = {}): Service['annotations'] {

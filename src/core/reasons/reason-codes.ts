@@ -30,6 +30,7 @@ export type AllocationCode =
   | 'sharingSplit'
   | 'lastAddress'
   | 'lastAddressLost'
+  | 'formerAddressAvailable'
   | 'otherNamespace'
   | 'otherPoolRequested'
   | 'poolChosen'

@@ -20,7 +20,7 @@ const OUR_ANNOTATIONS = [
 const ANNOTATIONS = [
   new RegExp(`^metallb\\.(io|universe\\.tf)/(${OUR_ANNOTATIONS})$`),
   /^certificate-sha256\.metallb\.io\//,
-  /^controller\.metallb\.io\/(last-ips|layer2-owner)$/,
+  /^controller\.metallb\.io\/(last-ips|former-ips|layer2-owner)$/,
   /^prometheus\.io\/(scrape|port|scheme)$/,
   /^meta\.helm\.sh\/release-(name|namespace)$/,
   /^deployment\.kubernetes\.io\/revision$/,

@@ -11,6 +11,7 @@ import {
   service,
   slice,
   speakerPod,
+  withMetadata,
 } from '../../testing/kubernetes/cluster-objects.ts'
 import { type Answers, clusterOf, speakerNodes } from '../source/index.ts'
 import { type Explanation, explainService, hasRouter } from './index.ts'
@@ -44,6 +45,14 @@ test('an announced Service: who holds, from which pool, which node announces, wh
   assert.ok(layer2.nodes.every(({ reasons }) => reasons.length > 0))
   assert.deepEqual(assumptions, ['which speakers run: every Node counts as a candidate', RUN_TIME])
   assert.ok(layer2.nodes.every(({ by }) => by === 'computed'))
+})
+
+test('a Service that could have its former address again: the annotation that brings it back', () => {
+  const annotations = { 'controller.metallb.io/former-ips': 'default/web=192.0.2.10' }
+  const moved = [...base, pool('spare', ['192.0.2.20/32']), withMetadata(service('web', '192.0.2.20'), { annotations })]
+  const firstReason = (objects: KubeObject[]) => explained(explain(objects, 'default/web')).allocation.reasons[0]!
+  assert.match(firstReason(moved).message, /took 192.0.2.10 .* metallb.io\/loadBalancerIPs: 192.0.2.10$/)
+  assert.equal(firstReason([...moved, service('taker', '192.0.2.10')]).code, 'poolFull')
 })
 
 test('a Service left over: every pool says why it has nothing for it', () => {

@@ -1,7 +1,7 @@
 /** Which Services would lose the address in their status, or its last announcement, with a configuration. */
 import { groupObjects, type IPAddressPoolResource, parseService, type ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects, FindLosses, Loss } from '../../control/configure/index.ts'
-import { type Address, formatAddress, parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
+import { type Address, formatAddress, parseAddress, parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { annotationOf, handlesClass } from '../../core/kubernetes/service.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'
@@ -26,7 +26,9 @@ export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }
   const { addressPools = [] } = cluster
   const pools = [...cluster.configuration.filter(isPool), ...addressPools]
   const services = cluster.services.filter(service => hasAddressOfMetallb(service, pools, lbClass)).map(withoutClass)
-  const actual = { ...cluster, services }
+  // Pending Services lose nothing, but can take the addresses that the others would get instead.
+  const pending = cluster.services.filter(service => isPending(service, lbClass)).map(withoutClass)
+  const actual = { ...cluster, services: [...services, ...pending] }
   const healthy = {
     ...actual,
     nodes: cluster.nodes.map(node => ({ ...node, status: { ...node.status, conditions: [] } })),
@@ -42,9 +44,14 @@ export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }
     return services.flatMap(resource => {
       const { key, ingress } = parseService(resource)
       const viewsIn = (plans: readonly Plans[]) => plans.map(view => view.get(key))
-      return ingress.flatMap(({ address }): Loss | [] => {
-        const loss = address && lossOf(address, viewsIn(before), viewsIn(after), addressPools)
-        return loss ? { service: key, address: formatAddress(address), ...loss } : []
+      const shown = ingress.flatMap(({ address }) => address ?? [])
+      const replacements = replacementsOf(shown, viewsIn(after)[0])
+      return shown.flatMap((address): Loss | [] => {
+        const loss = lossOf(address, viewsIn(before), viewsIn(after), addressPools)
+        const replacement = replacements.get(address)
+        return loss
+          ? { service: key, address: formatAddress(address), ...loss, ...(replacement && { replacement }) }
+          : []
       })
     })
   }
@@ -60,6 +67,22 @@ export function hasAddressOfMetallb(resource: ServiceResource, pools: readonly K
   const isRecorded = (recordOf(service, 'pool') ?? annotationOf(service, 'ip-allocated-from-pool')) !== undefined
   const isInPool = () => service.ingress.some(({ address }) => address && poolWith(address, pools))
   return handlesClass(service, lbClass) ? isRecorded || isInPool() : isRecorded && isInPool()
+}
+
+function isPending({ spec = {}, status }: ServiceResource, lbClass: string): boolean {
+  return spec.type === 'LoadBalancer' && handlesClass(spec, lbClass) && !status?.loadBalancer?.ingress?.length
+}
+
+/** Pairs each address that the Service does not keep with a new one of the same family. */
+function replacementsOf(shown: readonly Address[], planned: PlannedService | undefined): Map<Address, string> {
+  const addresses = planned?.addresses ?? []
+  const gained = addresses.filter(text => !shown.map(formatAddress).includes(text))
+  const replacements = new Map<Address, string>()
+  for (const lost of shown.filter(address => !addresses.includes(formatAddress(address)))) {
+    const index = gained.findIndex(text => parseAddress(text)?.family === lost.family)
+    if (index >= 0) replacements.set(lost, gained.splice(index, 1)[0]!)
+  }
+  return replacements
 }
 
 function isPool({ kind }: KubeObject): boolean {

@@ -22,7 +22,7 @@ export interface Prediction {
 
 /**
  * `used`: addresses that the cluster itself uses. `leases`: those of DHCP, if they are known. `earlier`: the Services
- * before a change. A running controller judges changed Services more strictly than it judges any after a start.
+ * before a change. A running controller knows which Service was edited, and judges it more strictly than after a start.
  */
 export function predict(
   pools: readonly Pool[],
@@ -36,8 +36,10 @@ export function predict(
   allocator.setPools(pools, used)
   if (leases !== undefined) allocator.setLeases(leases)
   const ours = services.filter(service => handlesClass(service, lbClass))
-  restoreAllocations(allocator, ours)
-  for (const service of earlier) allocator.noteChange(service)
+  restoreAllocations(allocator, beforeEdits(ours, earlier))
+  // An edit may be what lets a Service keep its address in the new pools.
+  const unrestored = ours.filter(({ key }) => allocator.allocationOf(key) === undefined)
+  restoreAllocations(allocator, unrestored)
   const current = new Map(services.map(service => [service.key, service]))
   const outcomes = new Map<string, Pick<AllocationResult, 'reasons' | 'events'>>()
   const run = (key: string, waitToShare: boolean) => {
@@ -57,6 +59,12 @@ export function predict(
   const stillWaiting = ours.filter(({ key }) => allocator.rejoinWaits.of(key) !== undefined)
   runAll(stillWaiting, false)
   return { services: [...current.values()], allocator, outcomes }
+}
+
+/** The earlier version of each Service that has one, with the addresses of the present one. */
+function beforeEdits(services: readonly Service[], earlier: readonly Service[]): Service[] {
+  const byKey = new Map(earlier.map(service => [service.key, service]))
+  return services.map(service => ({ ...(byKey.get(service.key) ?? service), ingress: service.ingress }))
 }
 
 /** Events about lasting problems are shown once. */

@@ -43,6 +43,8 @@ function sharers(key: string, spec: object = {}, udpNamespace = 'default'): Kube
   ]
 }
 const LOCAL = { externalTrafficPolicy: 'Local', selector: { app: 'game' } }
+const RENUMBERED = { 'controller.metallb.io/former-ips': 'default/web=192.0.2.11' }
+const TCP_MOVES = 'tcp addresses moves: 192.0.2.10 -> 192.0.2.11'
 const UDP_MOVES = 'udp addresses moves: 192.0.2.10 -> 192.0.2.11'
 
 const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...lines: string[]][] = [
@@ -61,7 +63,9 @@ const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...line
     'web addresses gains: -> 192.0.2.11',
   ],
   ['policy Local on all sharers', [BLUE, ...sharers('k')], sharers('k', LOCAL)],
-  ['policy Local on sharers in two namespaces', [BLUE, ...sharers('k', {}, 'x')], sharers('k', LOCAL, 'x'), UDP_MOVES],
+  ['policy Local on sharers in two namespaces', [BLUE, ...sharers('k', {}, 'x')], sharers('k', LOCAL, 'x'), TCP_MOVES],
+  ['policy Local on the first sharer', [BLUE, ...sharers('k')], sharers('k', LOCAL).slice(0, 1), TCP_MOVES],
+  ['policy Local on the second sharer', [BLUE, ...sharers('k')], sharers('k', LOCAL).slice(1), UDP_MOVES],
   ['a deleted advertisement', TODAY, [deleted(advertisement)], 'web layer2 loses: 192.0.2.10@n1 ->'],
   ['a peer', TODAY, [peer('tor'), routed({})], 'web bgp gains: -> 192.0.2.10/32@n1'],
   ['an advertisement without a peer', TODAY, [routed({})]],
@@ -71,6 +75,12 @@ const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...line
     [pool('blue', ['198.51.100.0/31'])],
     'web addresses moves: 192.0.2.10 -> 198.51.100.0',
     'web layer2 moves: 192.0.2.10@n1 -> 198.51.100.0@n1',
+  ],
+  [
+    'the former range again',
+    [pool('blue', ['198.51.100.0/31']), withMetadata(service('web', '198.51.100.0'), { annotations: RENUMBERED })],
+    [BLUE],
+    'web addresses moves: 198.51.100.0 -> 192.0.2.11',
   ],
   [
     'a second family',

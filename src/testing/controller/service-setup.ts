@@ -5,7 +5,7 @@ import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { parseAddressEntry } from '../../core/ip/index.ts'
 import { type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
-import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../core/kubernetes/service.ts'
+import { FORMER_IPS_ANNOTATION, LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../core/kubernetes/service.ts'
 import type { EventTarget } from '../../ports/index.ts'
 import { FakeKube } from '../kubernetes/fake-kube.ts'
 import { FakeClock } from '../system/fake-clock.ts'
@@ -48,7 +48,7 @@ export interface ServiceFields {
 }
 
 /** The controller's annotations, which an edit of the Service leaves as they are. */
-const WRITTEN = [POOL_ANNOTATION, LAST_IPS_ANNOTATION]
+const WRITTEN = [POOL_ANNOTATION, LAST_IPS_ANNOTATION, FORMER_IPS_ANNOTATION]
 
 const V4 = ['10.96.0.1']
 export const V6 = ['fd01::1']

@@ -579,7 +579,7 @@ const sharing: Example[] = [
       await setup.put('B', { ports: ['TCP/80'] })
       setup.expectAddresses({ A: '10.0.0.1', B: '' })
       const port = 'port TCP/80 is already in use on "10.0.0.1"'
-      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', port), failed('B', 'no available IPs'))
+      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', port), 'Warning WaitingToShare')
     },
   ],
   [

@@ -1,8 +1,8 @@
 import { conflictText, parseService, type ServiceResource, STATUS_CONTESTED, services } from '../../../api/index.ts'
 import {
-  type AllocationResult,
   Allocator,
   type ReconcileOptions,
+  type ReconcileResult,
   reconcileService,
   shows,
 } from '../../../core/allocator/index.ts'
@@ -24,9 +24,11 @@ import { withoutProxyMode, withResult } from './write-back.ts'
 import type { ServiceWriter } from './writer.ts'
 
 type Outcome = Pick<
-  AllocationResult,
-  'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed' | 'resetsIpMode'
+  ReconcileResult,
+  'addresses' | 'joined' | 'pool' | 'lastIps' | 'formerIps' | 'condition' | 'changed' | 'resetsIpMode'
 >
+
+const ADDRESS_RECORDS = ['lastIps', 'formerIps'] as const
 
 /** The parts that stay the same when leadership changes. */
 export interface ReconcilerContext {
@@ -163,13 +165,14 @@ export class ServiceReconciler {
       return false
     }
     const [before, after] = [resource, recorded].map(({ metadata }) => metadata.annotations?.[POOL_ANNOTATION])
-    const isUndone = this.#records.wasJustCopied(resource, 'lastIps', outcome.lastIps)
+    const isUndone = ADDRESS_RECORDS.some(name => this.#records.wasJustCopied(resource, name, outcome[name]))
     return outcome.changed || isUndone || before !== after || this.#backfill.takeTurn(key)
   }
 
-  #withRecords(resource: ServiceResource, { pool, lastIps }: Outcome): ServiceResource {
-    const withPool = this.#records.withRecord(resource, 'pool', pool)
-    return this.#records.withRecord(withPool, 'lastIps', lastIps)
+  #withRecords(resource: ServiceResource, outcome: Outcome): ServiceResource {
+    let updated = this.#records.withRecord(resource, 'pool', outcome.pool)
+    for (const name of ADDRESS_RECORDS) updated = this.#records.withRecord(updated, name, outcome[name])
+    return updated
   }
 
   /** The Service has another class now. Its status is kept, because another implementation may have written it. */
@@ -193,6 +196,7 @@ export class ServiceReconciler {
           joined: [],
           pool: undefined,
           lastIps: undefined,
+          formerIps: undefined,
           condition: undefined,
           changed: true,
           resetsIpMode: false,

@@ -49,7 +49,8 @@ const sharer = fc.constantFrom<ServiceFields>({}, { ips: '10.0.0.1' }, { pool: '
   cluster: DUAL,
   policy: 'PreferDualStack',
 })
-const write = fc.record({ turn: fc.nat(), pauseMs: fc.constantFrom(undefined, 0, 5000), restarts: fc.boolean() })
+/** Four pauses fit into the wait. */
+const write = fc.record({ turn: fc.nat(), pauseMs: fc.constantFrom(undefined, 0, 3500), restarts: fc.boolean() })
 
 test('in any order, with pauses, restarts and a Service that waits, all end on their addresses', async () => {
   const property = fc.asyncProperty(

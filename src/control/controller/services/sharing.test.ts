@@ -48,38 +48,76 @@ test('a refusal does not show which labels a pool requires', async () => {
   assert.doesNotMatch(toldTo(setup, 'A'), /hidden/)
 })
 
-const endings: [what: string, change: ServiceFields, waitMs: number][] = [
-  ['changes its key', { key: 'new' }, REJOIN_WAIT_MS],
-  ['removes its key', { key: undefined }, 0],
-  ['changes its traffic policy', { local: 'web' }, REJOIN_WAIT_MS],
-  ['takes the port of the other', { ports: ['TCP/80', 'TCP/443'] }, 0],
+const OWNER_STAYS = { owner: '10.0.0.1', 'other/guest': '10.0.0.2' }
+const GUEST_STAYS = { owner: '10.0.0.2', 'other/guest': '10.0.0.1' }
+const UNEDITED: ServiceFields = { key: 'k', local: false, ports: ['TCP/80'] }
+
+const endings: [what: string, change: ServiceFields, expected: Record<string, string>][] = [
+  ['changes its key', { key: 'new' }, OWNER_STAYS],
+  ['removes its key', { key: undefined }, OWNER_STAYS],
+  ['changes its key and its traffic policy', { key: 'new', local: 'web' }, OWNER_STAYS],
+  ['changes its traffic policy', { local: 'web' }, GUEST_STAYS],
+  ['takes the port of the other', { ports: ['TCP/80', 'TCP/443'] }, GUEST_STAYS],
 ]
-for (const [what, change, waitMs] of endings) {
-  const expected = { owner: '10.0.0.1', 'other/guest': '10.0.0.2' }
+for (const [what, change, expected] of endings) {
+  const outcome = expected === OWNER_STAYS ? 'keeps the address' : 'moves'
 
   for (const conditions of [true, false])
-    test(`the first Service keeps the address when it ${what}, conditions ${conditions ? 'on' : 'off'}`, async () => {
+    test(`the first Service ${outcome} when it ${what}, conditions ${conditions ? 'on' : 'off'}`, async () => {
       const setup = await shared({ conditions })
       await setup.put('owner', change)
-      await setup.advance(waitMs)
+      await setup.advance(REJOIN_WAIT_MS)
       setup.expectAddresses(expected)
     })
 
-  test(`the first Service keeps the address when it ${what} after a restart`, async () => {
+  test(`the first Service ${outcome} when it ${what} after a restart`, async () => {
     const setup = await shared()
     await restart(setup)
     await setup.put('owner', change)
-    await setup.advance(waitMs)
+    await setup.advance(REJOIN_WAIT_MS)
     setup.expectAddresses(expected)
   })
 
   test(`the first Service keeps the address when it ${what} while no controller runs`, async () => {
     const setup = await shared()
     await restart(setup, () => setup.write('owner', change))
-    await setup.advance(waitMs)
-    setup.expectAddresses(expected)
+    await setup.advance(REJOIN_WAIT_MS)
+    setup.expectAddresses(OWNER_STAYS)
+  })
+
+  test(`the first Service ${what}, undoes that within the wait, and is still the first`, async () => {
+    const setup = await shared()
+    await setup.put('owner', change)
+    await setup.advance(REJOIN_WAIT_MS - 1)
+    await setup.put('owner', UNEDITED)
+    setup.expectAddresses({ owner: '10.0.0.1', 'other/guest': '10.0.0.1' })
+    assert.doesNotMatch(JSON.stringify(setup.resource('owner').status), /Joined/)
+    await setup.put('owner', { key: 'private' })
+    await setup.advance(REJOIN_WAIT_MS)
+    setup.expectAddresses(OWNER_STAYS)
   })
 }
+
+for (const [edited, untouched] of [
+  ['owner', 'other/guest'],
+  ['other/guest', 'owner'],
+] as const)
+  for (const change of [{ local: 'web' }, { ports: ['TCP/80', 'TCP/443'] }])
+    test(`an edit of the ${Object.keys(change)} of ${edited} causes no write to ${untouched}`, async () => {
+      const setup = await shared()
+      const before = setup.resource(untouched)
+      await setup.put(edited, change)
+      await setup.advance(REJOIN_WAIT_MS)
+      setup.expectAddresses({ [edited]: '10.0.0.2' })
+      assert.deepEqual(setup.resource(untouched), before)
+    })
+
+test('two Services that swap their ports stay together', async () => {
+  const setup = await shared()
+  await setup.put('owner', { ports: ['TCP/443'] })
+  await setup.put('other/guest', { ports: ['TCP/80'] })
+  setup.expectAddresses({ owner: '10.0.0.1', 'other/guest': '10.0.0.1' })
+})
 
 test('the first Service keeps the address when it changes its key and requests a second one', async () => {
   const setup = await shared()

@@ -1,10 +1,17 @@
 /** Handles validation requests. */
-import { type BGPPeerResource, type ConfigSnapshot, isBeingDeleted, type ParseOptions } from '../../../api/index.ts'
+import {
+  type BGPPeerResource,
+  type ConfigSnapshot,
+  type IPAddressPoolResource,
+  isBeingDeleted,
+  namespaces,
+  type ParseOptions,
+} from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
 import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import { ENDPOINTS, type Endpoint, type Lists, TYPES } from './endpoints.ts'
-import { deletionWarnings, type PoolUsers } from './pool-deletion.ts'
+import { deletionWarnings, editWarnings, type PoolUsers } from './pool-users.ts'
 import {
   admissionResponse,
   answerReview,
@@ -14,7 +21,7 @@ import {
   type ReviewResult,
   requestOf,
 } from './review.ts'
-import { ALLOWED, decode, denied, validate } from './validate.ts'
+import { ALLOWED, changedBy, decode, denied, validate } from './validate.ts'
 import { warningsAbout } from './warnings.ts'
 
 export interface AdmissionOptions {
@@ -26,7 +33,7 @@ export interface AdmissionOptions {
   readonly log: Logger
   /** Addresses that the cluster itself uses. A pool with such addresses is accepted with a warning. */
   readonly used?: (() => readonly UsedRange[]) | undefined
-  /** Absent if this process does not follow the Services. Pools are then deleted without a warning. */
+  /** Absent if this process does not follow the Services. Pools are then edited and deleted without a warning. */
   readonly poolUsers?: PoolUsers | undefined
 }
 
@@ -90,7 +97,24 @@ async function mayWrite(endpoint: Endpoint, object: KubeObject, options: Admissi
   const all = await withOtherLists(stored, object, options).catch(() => undefined)
   if (all === undefined) return verdict
   const { warnings = [] } = verdict
-  return { ...verdict, warnings: [...warnings, ...warningsAbout(endpoint, object, all, options.parse, warnings)] }
+  const losses = endpoint.own === 'pools' ? await lossWarnings(endpoint, object, all, options).catch(() => []) : []
+  const problems = warningsAbout(endpoint, object, all, options.parse, warnings)
+  return { ...verdict, warnings: [...losses, ...warnings, ...problems] }
+}
+
+/** The list of Namespaces can be large, and matters only if the pool selects them by their labels. */
+async function lossWarnings(
+  endpoint: Endpoint,
+  pool: KubeObject & Partial<IPAddressPoolResource>,
+  stored: ConfigSnapshot,
+  options: AdmissionOptions,
+): Promise<string[]> {
+  const { name, namespace } = pool.metadata
+  const old = stored.pools?.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
+  if (old === undefined || options.poolUsers === undefined) return []
+  const selectsNamespaces = [old, pool].some(({ spec }) => spec?.serviceAllocation?.namespaceSelectors?.length)
+  const before = selectsNamespaces ? { ...stored, namespaces: await readList(namespaces, options) } : stored
+  return editWarnings(name, before, changedBy(endpoint, pool, before), options.poolUsers)
 }
 
 /** The list of Nodes can be large. It matters for the object's selectors, and for conflicts between advertisements. */

@@ -4,7 +4,7 @@ import { CONVERSION_PATH } from './endpoints.ts'
 import type { Handler } from './review.ts'
 
 export { ENDPOINTS } from './endpoints.ts'
-export type { PoolUsers } from './pool-deletion.ts'
+export type { PoolUsers } from './pool-users.ts'
 export { type Handler, isJson } from './review.ts'
 export { poolSequence, sequenceFor } from './sequences.ts'
 export { refusalsOf } from './validate.ts'
