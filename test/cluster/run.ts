@@ -42,6 +42,7 @@ const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   'full-node': [releaseAt('9457ba49')],
   'second-day': [releaseAt('669e073f')],
   'last-address': [releaseAt('cf5a8bad')],
+  'undone-mistakes': [releaseAt('9457ba49')],
   'service-records': [releaseAt('6a136a20')],
   'shared-address': [releaseAt('6a136a20')],
   dhcp: [releaseAt('910fd07')],

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { recordsOf, services } from '../../../src/api/index.ts'
 import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION, POOL_ANNOTATION } from '../../../src/core/kubernetes/service.ts'
-import { copyOf, RECORD_NAMES, recordOf, type ServiceRecords } from '../../../src/core/kubernetes/service-records.ts'
+import { copyOf, recordOf, type ServiceRecords } from '../../../src/core/kubernetes/service-records.ts'
 import { must } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import {
@@ -26,6 +26,8 @@ import { until } from '../../framework/until.ts'
 import { SERVICES, serviceYaml } from '../../framework/workloads/index.ts'
 import { helmOf } from '../shared/helm-switch.ts'
 
+/** No change of the pools has taken an address here, so there is no record of former ones. */
+const USUAL_RECORDS = ['pool', 'lastIps', 'layer2Owner'] as const
 const RELEASE = releaseAt('6a136a20')
 const [BY_KUSTOMIZE = '', BY_HELM = '', REMOVE_CONDITIONS = ''] = commandsOf('CHANGELOG.md', '0.2.0')
 
@@ -99,7 +101,7 @@ describe("the controller's records", needs(RELEASE), () => {
 
   const areSpread = () => expectOwners(address => elected.get(address)!)
   const areAllCopied = () =>
-    untilAll('the records', ({ records }) => RECORD_NAMES.every(name => records?.[name]?.copy === 'Annotated'))
+    untilAll('the records', ({ records }) => USUAL_RECORDS.every(name => records?.[name]?.copy === 'Annotated'))
   const haveOnlyPoolAnnotation = () =>
     untilAll("only upstream's annotation", ({ annotations }) => Object.keys(annotations).join() === POOL_ANNOTATION)
 
@@ -130,7 +132,7 @@ describe("the controller's records", needs(RELEASE), () => {
   test('kubectl replace moves no address', () =>
     load.isUndisturbedBy(async () => {
       await replace(...SERVICES)
-      await untilAll('the copies to return', service => RECORD_NAMES.every(name => copyOf(service, name)))
+      await untilAll('the copies to return', service => USUAL_RECORDS.every(name => copyOf(service, name)))
     }))
 
   test('the controller gives up the copies if they are removed again and again, and no address moves', () =>

@@ -24,6 +24,8 @@ import { pickerOf } from '../api-server/seeded-files.ts'
 import { deploy, releaseValues } from '../install/deploy-command.ts'
 
 const LOSS = /Service default\/web would lose its address.*acceptLoss=/s
+/** These get their addresses automatically. All other Services request theirs. */
+const AUTOMATIC = ['web', 'photos', 'chat']
 const CONSENT = /--set (acceptLoss=[\w-]+)/
 
 /** Few Pods, which are ready soon. */
@@ -77,25 +79,39 @@ export class Administrator {
     await this.#isRefused(this.#upgrade(typo), LOSS)
   }
 
-  async addRange(): Promise<void> {
-    const ranges = [...(await defaultRanges()), `${this.#unusedAddress()}/32`]
+  async addRange(count = 1): Promise<void> {
+    const ranges = [...(await defaultRanges()), ...this.#unusedRanges(count)]
     await this.#succeeds(this.#upgrade(this.#wishFor(ranges)))
     assert.deepEqual(await defaultRanges(), ranges)
   }
 
-  async renumberWithConsent(): Promise<void> {
-    const range = this.#wishFor([`${this.#unusedAddress()}/32`])
+  async renumberWithConsent(count = 1): Promise<void> {
+    const range = this.#wishFor(this.#unusedRanges(count))
     await this.#consentTo(await this.#isRefused(this.#upgrade(range), LOSS), range)
   }
 
-  /** The way back starts with a rollback, and the administrator may miss its warning and type the old range again. */
+  /**
+   * A deleted Service has left a gap in the pool, and still each Service gets its own address back. The way back starts
+   * with a rollback, and the administrator may miss its warning and type the old range again.
+   */
   async renumberAndRegret(): Promise<void> {
+    await this.addRange(3)
+    for (const name of ['gone', 'photos', 'chat']) {
+      await apply(serviceYaml(name, 'web'))
+      this.#expected.set(name, (await addressesOf(name))[0]!)
+    }
+    await this.#removeService('gone')
+    const addresses = () => AUTOMATIC.map(name => this.#expected.get(name))
+    const first = addresses()
+
     const revision = (await goodRevisions()).at(-1)!
-    await this.renumberWithConsent()
+    await this.renumberWithConsent(AUTOMATIC.length)
     const warning = await this.#rollBackTo(revision)
     assert.match(warning, LOSS)
     if (this.pick(true, false)) await this.#consentTo(warning)
     else await this.getLastWish()
+    assert.deepEqual(addresses(), first)
+    for (const name of ['photos', 'chat']) await this.#removeService(name)
   }
 
   /** The first try has a wrong range. With Helm it leaves a failed release, which the second try upgrades. */
@@ -163,7 +179,7 @@ export class Administrator {
     return output
   }
 
-  /** Gives the consent that `answer` offers. Of the Services that it names, `web` moves and the others are deleted. */
+  /** Gives the consent that `answer` offers. Services move as it says, and those that request an address are deleted. */
   async #consentTo(answer: string, ...values: string[]): Promise<void> {
     const [, consent] = CONSENT.exec(answer) ?? assert.fail(answer)
     const { code, stdout, stderr } = await this.#upgrade(...values, `--set=${consent}`)
@@ -171,11 +187,11 @@ export class Administrator {
     assert.deepEqual(await defaultRanges(), this.#wish)
     for (const [name, address] of this.#expected) {
       if (!answer.includes(`Service default/${name} would lose`)) continue
-      if (name === 'web') this.#expected.set(name, await addressOtherThan(address))
-      else {
-        await kubectl('delete', '--namespace=default', `service/${name}`)
-        this.#expected.delete(name)
-      }
+      if (AUTOMATIC.includes(name)) {
+        const moved = await addressOtherThan(name, address)
+        assert.ok(answer.includes(`default/${name} would lose its address: ${address} -> ${moved}`), answer)
+        this.#expected.set(name, moved)
+      } else await this.#removeService(name)
     }
     await this.#check()
   }
@@ -194,9 +210,17 @@ export class Administrator {
     return `192.168.10.${++this.#lastHost}`
   }
 
-  /** All but `web` request their address. */
+  #unusedRanges(count: number): string[] {
+    return Array.from({ length: count }, () => `${this.#unusedAddress()}/32`)
+  }
+
+  async #removeService(name: string): Promise<void> {
+    await kubectl('delete', '--namespace=default', `service/${name}`)
+    this.#expected.delete(name)
+  }
+
   async #addService(name: string, address: string): Promise<void> {
-    await apply(serviceYaml(name, 'web', name === 'web' ? '' : `loadBalancerIP: ${address}`))
+    await apply(serviceYaml(name, 'web', AUTOMATIC.includes(name) ? '' : `loadBalancerIP: ${address}`))
     assert.deepEqual(await addressesOf(name), [address])
     this.#expected.set(name, address)
   }
@@ -248,8 +272,8 @@ export class Administrator {
   }
 }
 
-function addressOtherThan(former: string): Promise<string> {
-  return until(async () => (await addressesOf('web')).find(address => address !== former), 'a new address for web')
+function addressOtherThan(name: string, former: string): Promise<string> {
+  return until(async () => (await addressesOf(name)).find(address => address !== former), `a new address for ${name}`)
 }
 
 async function defaultRanges(): Promise<readonly string[]> {
