@@ -241,7 +241,7 @@ export class Allocator {
     this.waiting.tryAgain(key)
   }
 
-  /** A Service that returns within its wait has its old turns, so that an undone edit makes no guest the first holder. */
+  /** A Service that returns within its wait has its old turns, so an undone edit makes no guest the first. */
   #turnsKept({ key }: Service, addresses: readonly Address[]): Turns | undefined {
     const wait = this.rejoinWaits.of(key)
     return wait !== undefined && without(addresses, wait.addresses).length === 0 ? wait.turns : undefined
@@ -345,7 +345,7 @@ export class Allocator {
   }
 }
 
-/** A Service keeps its turn on an address that it holds. `recorded` are its earlier turns, if it had the address before. */
+/** A Service keeps its turn on an address that it holds. `recorded` are its turns if it had the address before. */
 function turnsAt(places: readonly Place[], before: Held | undefined, recorded: Turns | undefined): Turns | undefined {
   const turnAt = (place: Place) => {
     const use = useAt(place)

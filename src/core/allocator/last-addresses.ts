@@ -1,6 +1,7 @@
 /**
- * The records of a Service's addresses: the last ones, which it has or had until it became pending, and the former ones,
- * which changes of the configuration took from it. Tenants can supply both, so they are preferences and grant nothing.
+ * The records of a Service's addresses. The last ones are those that it has, or had until it became pending. The former
+ * ones are those that changes of the configuration took from it. Tenants can supply both records, so they are
+ * preferences and grant nothing.
  */
 import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'

@@ -2,7 +2,7 @@ import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Turns } from './space.ts'
 
-/** How long a Service that lost a shared address takes no other: the edit may be undone, or the others may get it too. */
+/** How long a Service that lost a shared address takes no other: the edit may be undone, or reach the others. */
 export const REJOIN_WAIT_MS = 15_000
 
 /** What a Service had before it lost a shared address. */

@@ -179,7 +179,7 @@ export class Administrator {
     return output
   }
 
-  /** Gives the consent that `answer` offers. Services move as it says, and those that request an address are deleted. */
+  /** Gives the consent that `answer` offers. Services move as it says, or are deleted if they request an address. */
   async #consentTo(answer: string, ...values: string[]): Promise<void> {
     const [, consent] = CONSENT.exec(answer) ?? assert.fail(answer)
     const { code, stdout, stderr } = await this.#upgrade(...values, `--set=${consent}`)

@@ -188,7 +188,7 @@ test('the newest former address comes before the order of the pools', async () =
   setup.expectAddresses({ A: '10.1.0.0' })
 })
 
-test('a Service that went to another pool stays there, and its event names the annotation that brings it back', async () => {
+test('a Service that went to another pool stays there, and its event says how to bring it back', async () => {
   const both = { cluster: DUAL, policy: 'RequireDualStack' }
   const right = lan('10.0.0.0/28', 'fd00::/124')
   const spare = poolOf('spare', ['10.9.0.0/28', 'fd00:9::/124'])
@@ -210,7 +210,7 @@ test('a Service that went to another pool stays there, and its event names the a
   assert.equal(formerOf(setup, 'A'), undefined)
 })
 
-test('an address that the Service gave up, or that another program wrote into its status, is not recorded', async () => {
+test('an address that the Service gave up, or that another program put into its status, is not recorded', async () => {
   const setup = await withGap()
   await setup.put('A', { ips: '10.0.0.7' })
   await setup.put('A', { status: [{ ip: '198.51.100.1' }] })
