@@ -73,20 +73,22 @@ export async function applyChange(host: Host, plan: Plan, change: Change, images
   )
   const workloads = change.objects.filter(isWorkload)
   const hasOurImage = (pod: Pod) => containersOf(pod).some(({ image = '' }) => referencesOf(images).includes(image))
-  const isOfWorkload = (pod: Pod) => workloads.some(workload => belongsTo(pod, workload))
-  // The change may be the cure for an old Pod, so those count only once it is applied.
-  let isApplied = false
+  const isOf = (some: readonly Workload[], pod: Pod) => some.some(workload => belongsTo(pod, workload))
+  // The change may be the cure for an old Pod, so such a Pod counts only once its workload is applied.
+  const applied: Workload[] = []
   const counts = (pod: Pod) =>
-    stuck.isNew(pod) ? hasOurImage(pod) || isOfWorkload(pod) : isApplied && hasOurImage(pod) && isOfWorkload(pod)
+    stuck.isNew(pod) ? hasOurImage(pod) || isOf(workloads, pod) : hasOurImage(pod) && isOf(applied, pod)
   try {
     for (const name of plan.formerWebhooks)
       await cluster.kubectl(['delete', '--ignore-not-found', `validatingwebhookconfiguration/${name}`])
     const rollOut = async (stop: Promise<Error>) => {
-      const waitFor = (some: readonly Workload[]) => waitForRollout(host, cluster, some, plan.nodes.length, stop)
-      if (action.program === 'helm') await applyRelease(host, cluster, change, action, stop)
-      else await applyManifests(host, cluster, change, action, waitFor)
-      isApplied = true
-      await waitFor(action.program === 'helm' ? workloads : workloads.filter(isDaemonSet))
+      const waitFor = (some: readonly Workload[]) => {
+        applied.push(...some)
+        return waitForRollout(host, cluster, some, plan.nodes.length, stop)
+      }
+      if (action.program === 'kubectl') return applyManifests(host, cluster, change, action, waitFor)
+      await applyRelease(host, cluster, change, action, stop)
+      await waitFor(workloads)
     }
     await watched(clock, POD_CHECK_INTERVAL_MS, () => stuck.find(counts), rollOut)
     const oldProblems = await closingCheck(host, cluster, baseline)
@@ -116,8 +118,6 @@ async function applyRelease(
   if (notes) host.terminal.print(`\n${notes}\n`)
 }
 
-const isDaemonSet = ({ kind }: KubeObject) => kind === 'DaemonSet'
-
 /**
  * The DaemonSets follow when the controllers run. On a full node, a waiting controller would take the room of the old
  * speaker, and the new speaker would preempt another Pod. And if the images cannot run, no speaker has been stopped.
@@ -131,11 +131,13 @@ async function applyManifests(
 ): Promise<void> {
   // As in the user's own kubectl apply, this removes the fields that only the former manifests had.
   const apply = (some: readonly KubeObject[]) => cluster.withObjects(['apply'], some)
-  const first = objects.filter(object => !isDaemonSet(object))
+  const first = objects.filter(({ kind }) => kind !== 'DaemonSet')
+  const daemonSets = objects.filter(({ kind }) => kind === 'DaemonSet')
   if (deletions.length > 0) await cluster.kubectl(['delete', '--ignore-not-found', ...deletions])
   await terminal.step(`applying ${target}`, () => apply(first))
   await waitFor(first.filter(isWorkload))
-  await terminal.step('applying their DaemonSets', () => apply(objects.filter(isDaemonSet)))
+  await terminal.step('applying their DaemonSets', () => apply(daemonSets))
+  await waitFor(daemonSets.filter(isWorkload))
 }
 
 /** They warn of misspelt values. Their advice on waiting and on high availability is this command's to give. */

@@ -36,12 +36,12 @@ export class StuckPods {
 
   /** `isOurs` chooses the Pods that count. */
   async find(isOurs: (pod: Pod) => boolean): Promise<CannotHeal | undefined> {
-    const [[pods, events], down] = await Promise.all([this.#read(), this.#cluster.downNodes()])
+    const [pods, events] = await this.#read()
+    const failing = pods.filter(isOurs).filter(troubleOf)
+    const down = failing.length > 0 ? await this.#cluster.downNodes() : []
     const troubles = new Map<string, string>()
-    for (const pod of pods.filter(isOurs)) {
-      const cause = down.includes(pod.spec?.nodeName ?? '') ? undefined : troubleOf(pod)
-      if (cause) troubles.set(`Pod ${pod.metadata.name}`, cause)
-    }
+    for (const pod of failing)
+      if (!down.includes(pod.spec?.nodeName ?? '')) troubles.set(`Pod ${pod.metadata.name}`, troubleOf(pod)!)
     for (const event of events.filter(one => !this.#old.has(versionOf(one)) && !hasPodSince(one, pods)))
       troubles.set(`${event.involvedObject.kind} ${event.involvedObject.name}`, `cannot create Pods: ${event.message}`)
 
@@ -72,7 +72,7 @@ function hasPodSince({ involvedObject, lastTimestamp = '' }: EventResource, pods
 }
 
 /** Why the Pod does not run, unless it is only starting or ending. */
-export function troubleOf(pod: Pod): string | undefined {
+function troubleOf(pod: Pod): string | undefined {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   if (isPodReady(pod) || pod.metadata.deletionTimestamp) return undefined
   const unschedulable = conditions.find(({ reason }) => reason === 'Unschedulable')
