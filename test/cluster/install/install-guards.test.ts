@@ -34,7 +34,7 @@ spec: { policyName: known-registries, validationActions: [Deny] }`
 const SPEAKER_EDITS = {
   metadata: { annotations: { 'example.com/team': 'network' } },
   spec: {
-    initContainers: [{ name: 'wait-for-uplink', image: BUSYBOX_IMAGE, command: ['true'] }],
+    initContainers: [{ name: 'wait-for-uplink', image: BUSYBOX_IMAGE, command: ['/bin/sh', '-c', 'exit'] }],
     terminationGracePeriodSeconds: 7,
     containers: [
       {
