@@ -48,7 +48,14 @@ export const CLUSTERS: readonly TestCluster[] = [
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
   { name: 'package', nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['release-package'] },
-  { name: 'guards', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['install-guards'], rows: [GUARDED_ROW] },
+  {
+    name: 'guards',
+    nodes: 1,
+    proxy: 'nftables',
+    images: 'none',
+    scenarios: ['install-guards', 'install-guards-helm'],
+    rows: [GUARDED_ROW],
+  },
   {
     name: 'always-pull',
     nodes: 1,

@@ -31,7 +31,7 @@ const TABLE: readonly Row[] = [
   ['cluster/switch', 'release', 6, 'cluster --cluster switch'],
   ['cluster/deploy', 'release', 5, 'cluster --cluster deploy'],
   ['cluster/guards', 'release', 7, 'cluster --cluster guards'],
-  ['cluster/always-pull', 'release', 0.5, 'cluster --cluster always-pull'],
+  ['cluster/always-pull', 'release', 2.3, 'cluster --cluster always-pull'],
   ['cluster/deploy-one', 'release', 2.1, 'cluster --cluster deploy-one'],
   ['cluster/deploy-switch', 'release', 10.7, 'cluster --cluster deploy-switch'],
   ['cluster/package', 'release', 9, 'cluster --cluster package'],

@@ -26,11 +26,11 @@ const DECIDED_HERE = [
 /** What upstream's releases 0.13 to 0.16 have, and our manifests replace. */
 const UPSTREAM_VALUES = [
   /^ConfigMap \S*frr-startup: data\./,
-  /^Deployment controller: spec\.(replicas=1|strategy\.rollingUpdate\.\w+=25%)$/,
+  /^Deployment \S+: spec\.(replicas=1|strategy\.rollingUpdate\.\w+=25%)$/,
   /\.image=quay\.io\/(metallb|frrouting)\//,
   /(prometheus\.io\/port|--port|--metrics-port|httpGet\.port)=(747[23]|757[23]|monitoring)$/,
   /\.ports\[(monitoring|frrmetrics)\]\./,
-  /\.httpGet\.path=\/metrics$/,
+  /\.httpGet\.(path=\/metrics|scheme=HTTP)$/,
   /Probe\.timeoutSeconds=1$/,
   /readinessProbe\.(initialDelaySeconds|periodSeconds)=10$/,
   /containers\[frr\]\.livenessProbe\.periodSeconds=5$/,

@@ -1,18 +1,17 @@
 /** The installer harms no cluster: one node runs upstream's programs, and a Service answers throughout. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { SERVICE_RANGE } from '../../../src/lab/index.ts'
-import { addressesOf, apply, kubectl, owner, reach, shell } from '../../framework/kubernetes/cluster.ts'
+import { apply, kubectl, shell } from '../../framework/kubernetes/cluster.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { until } from '../../framework/until.ts'
 import { needsUpstream } from '../../framework/upstream-files.ts'
-import { layer2Yaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { deploy, mustDeploy, prepareNodes } from './deploy-command.ts'
 import { runsOurs } from './deploy-switch/pods.ts'
 import { commandsAfter, refusalOf } from './deploy-switch/switch.ts'
 import { GUARDED_ROW } from './deploy-switch/table.ts'
 import { Upstream } from './deploy-switch/upstream.ts'
+import { isServed, serve } from './one-service.ts'
 
 const POLICY = `
 apiVersion: admissionregistration.k8s.io/v1
@@ -55,18 +54,6 @@ const CONTROLLER_EDITS = {
 }
 
 before(prepareNodes)
-
-async function serve(upstream: Upstream): Promise<void> {
-  await upstream.configure(layer2Yaml('lan', SERVICE_RANGE))
-  await apply(webServers('web') + serviceYaml('web', 'web'))
-  await isServed()
-}
-
-async function isServed(): Promise<void> {
-  const [address = ''] = await addressesOf('web')
-  await until(() => owner(address), 'the node to answer ARP')
-  await reach(address)
-}
 
 const speakerPod = () => kubectl('get', 'pods', '--selector=component=speaker', '--output=jsonpath={..metadata.uid}')
 
@@ -167,45 +154,6 @@ describe("upstream's manifests", needsUpstream(), () => {
     assert.match(stderr, /cannot succeed: Pod speaker-\w+ keeps failing/)
     await shell(commandsAfter('To undo this run', stdout))
     await upstream.rolledOut()
-    await isServed()
-  })
-})
-
-describe("upstream's chart", needsUpstream(), () => {
-  const upstream = new Upstream({ ...GUARDED_ROW, source: 'chart' })
-  let wayBack = ''
-  let installed = ''
-
-  before(async () => {
-    await upstream.install()
-    await serve(upstream)
-    installed = await upstream.installed()
-    await fillNode(10)
-  })
-  after(removeFiller)
-
-  test('a request that does not fit stops the switch, and without it nobody is evicted', async t => {
-    const refusal = await refusalOf('--switch', '--set', 'speaker.resources.requests.cpu=50m')
-    assert.match(refusal, /^error: DaemonSet metallb-speaker requests 50m of CPU, and node1 has 10m/m)
-    wayBack = commandsAfter('To undo the switch', await mustDeploy(t, '--switch'))
-    assert.equal(await isFillerThere(), true)
-  })
-
-  test('a preempted Pod fails the closing check', async () => {
-    const { code, stdout, stderr } = await deploy('--yes', '--set', 'speaker.prioritize=true')
-    assert.match(stdout, /^warning: DaemonSet metallb-speaker requests .* evict other Pods/m)
-    assert.match(stderr, /Pod default\/filler was preempted/)
-    assert.equal(code, 1)
-  })
-
-  test('changes of a pool start no root Pod, and the way back lasts through ten runs', async t => {
-    const imports = () => kubectl('get', 'events', '--output=name').then(names => names.match(/image-import/g)?.length)
-    const before = await imports()
-    for (let run = 1; run <= 9; run++) await mustDeploy(t, '--addresses', `192.168.10.${180 + run}`)
-    assert.equal(await imports(), before)
-    await shell(wayBack)
-    await upstream.rolledOut()
-    assert.equal(await upstream.installed(), installed)
     await isServed()
   })
 })

@@ -8,9 +8,9 @@ import { deploy } from './deploy-command.ts'
 const MODES = ['native', 'frr', 'frr-k8s'] as const
 
 describe("upstream's manifests without edits", needsUpstream(), () => {
-  // From old to new, because the CRDs stay. 0.13 has no frr-k8s.
+  // From old to new, because the CRDs stay. The command takes over frr-k8s only from 0.15 on.
   for (const version of needsUpstream().skip ? [] : upstreamVersions())
-    for (const mode of version.startsWith('0.13.') ? MODES.slice(0, 2) : MODES)
+    for (const mode of /^0\.1[34]\./.test(version) ? MODES.slice(0, 2) : MODES)
       test(`${version} in ${mode} mode`, async t => {
         t.after(() =>
           kubectl('delete', 'deployments,daemonsets,services,configmaps,validatingwebhookconfigurations', '--all'),
