@@ -34,7 +34,7 @@ const TABLE: readonly Row[] = [
   ['cluster/always-pull', 'release', 2.3, 'cluster --cluster always-pull'],
   ['cluster/deploy-one', 'release', 2.1, 'cluster --cluster deploy-one'],
   ['cluster/deploy-switch', 'release', 10.7, 'cluster --cluster deploy-switch'],
-  ['cluster/package', 'release', 9, 'cluster --cluster package'],
+  ['cluster/package', 'release', 8, 'cluster --cluster package'],
   ['cluster/install', 'release', 8.9, 'cluster --cluster install'],
 
   ['extended', 'weekly', 14.6, 'extended'],

@@ -4,9 +4,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { after, before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { pods } from '../../../src/api/index.ts'
-import { inside } from '../../../src/lab/index.ts'
 import {
   apply,
   emptyCluster,
@@ -18,17 +17,11 @@ import {
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { metallbResource } from '../../framework/kubernetes/installation.ts'
-import {
-  CLONE,
-  type PublishedRelease,
-  printedLine,
-  readPublished,
-  STORAGE,
-} from '../../framework/kubernetes/setup/published.ts'
-import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
+import { CLONE, type PublishedRelease, printedLine, readPublished } from '../../framework/kubernetes/setup/published.ts'
 import { Load } from '../../framework/traffic/load.ts'
+import { withReleaseRegistry } from '../shared/release-registry.ts'
 
-const { port, releases } = readPublished()
+const { releases } = readPublished()
 const [first, second] = [releases[0]!, releases[1]!]
 
 async function runPrintedLine(release: PublishedRelease, program: string): Promise<void> {
@@ -65,14 +58,7 @@ async function assertRuns({ version, folder }: PublishedRelease): Promise<void> 
 }
 
 describe('releases in a registry', () => {
-  const registries: TestRegistry[] = []
-
-  // containerd pulls without TLS only from a loopback address. So each host has a registry, all with the same contents.
-  before(async () => {
-    for (const { netns } of [plan.client, ...plan.nodes])
-      registries.push(await startRegistry(STORAGE, port, inside(netns)))
-  })
-  after(() => Promise.all(registries.map(registry => registry.stop())))
+  withReleaseRegistry()
 
   test('npm version has committed and tagged all that names the version', async () => {
     assert.notEqual(second.version, first.version)

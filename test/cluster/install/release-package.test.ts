@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { cpSync } from 'node:fs'
 import { delimiter, dirname, join, relative, resolve } from 'node:path'
-import { after, before, describe, test } from 'node:test'
+import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, pods } from '../../../src/api/index.ts'
-import { inside, must, SERVICE_RANGE } from '../../../src/lab/index.ts'
+import { must, SERVICE_RANGE } from '../../../src/lab/index.ts'
 import {
   addressesOf,
   apply,
@@ -18,12 +18,12 @@ import {
   rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
-import { CLONE, printedLine, readPublished, STORAGE } from '../../framework/kubernetes/setup/published.ts'
+import { CLONE, printedLine, readPublished } from '../../framework/kubernetes/setup/published.ts'
 import { cloneOf, LAST_WITHOUT_INSTALL, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { KUBERNETES, OLDEST_NODE } from '../../framework/programs.ts'
-import { startRegistry, type TestRegistry } from '../../framework/registry.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
+import { withReleaseRegistry } from '../shared/release-registry.ts'
 import { prepareNodes } from './deploy-command.ts'
 
 const { port, releases } = readPublished()
@@ -81,14 +81,7 @@ test('metallbctl installs from the archive, while no registry runs', async () =>
 })
 
 describe('with the registry of the release', () => {
-  const registries: TestRegistry[] = []
-
-  // containerd pulls without TLS only from a loopback address. So each host has a registry, all with the same contents.
-  before(async () => {
-    for (const { netns } of [plan.client, ...plan.nodes])
-      registries.push(await startRegistry(STORAGE, port, inside(netns)))
-  })
-  after(() => Promise.all(registries.map(registry => registry.stop())))
+  withReleaseRegistry()
 
   test('the printed line for metallbctl installs, and those for Helm and kubectl install the same', async () => {
     await emptyCluster()
