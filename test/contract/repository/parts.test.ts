@@ -122,7 +122,7 @@ test('a release waits for the newest Node.js and for the upgrade, and runs only 
   assert.ok(partsOf('ci').every(({ name }) => name !== 'newest-node'))
   const commands = partsOf('release').map(({ command }) => command)
   const random = commands.filter(command => /(simulation|robustness)\/run/.test(command))
-  for (const command of random) assert.match(command, /--(seed|ci|release)\b/)
+  for (const command of random) assert.match(command, /--(seed|ci|release|pairs)\b/)
 })
 
 test('the weekly tier runs every unit test and every test in the lab once', () => {

@@ -42,7 +42,8 @@ async function survivesStrayPackets(t: TestContext, net: KeepingLab, last: numbe
     `node${last}`,
     `nft 'table inet seen { set ports { typeof tcp sport; flags dynamic; }
     chain c { type filter hook prerouting priority -500
-    ip ttl 129-191 tcp dport 80 add @ports { tcp sport }; ip6 hoplimit 129-191 tcp dport 80 add @ports { tcp sport }; }; }'`,
+    ip ttl 129-191 tcp dport 80 add @ports { tcp sport }
+    ip6 hoplimit 129-191 tcp dport 80 add @ports { tcp sport }; }; }'`,
   )
   // One of two opposite numbers lies beyond the window. Conntrack takes the other for a retransmission.
   await net.sh(
