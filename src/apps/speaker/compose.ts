@@ -45,6 +45,7 @@ export function composeSpeaker(
       ...(parts.subnets ? [parts.subnets] : []),
       ...(parts.neighborRefresh ? [parts.neighborRefresh] : []),
       parts.dataPlane,
+      parts.retainedNodes,
       parts.verdicts,
       parts.blockedChecks,
       ...tasksAt('beforeBgp', features),

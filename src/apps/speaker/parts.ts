@@ -1,7 +1,7 @@
 /** The parts of the speaker that its features build on: caches, membership, responder and the two protocols. */
 
 import { DataPlaneDetector, httpGet } from '../../control/shared/data-plane/index.ts'
-import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
+import { RetainedNodes, SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
 import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
 import { Lifecycle, PauseDetector } from '../../control/speaker/lifecycle/index.ts'
 import { isKubeProxy } from '../../core/kubernetes/data-plane.ts'
@@ -50,10 +50,11 @@ export function composeParts(platform: SpeakerPlatform) {
     hasInterface: name => responder.current().some(link => link.name === name),
     clock,
   })
+  const retainedNodes = new RetainedNodes({ nodes: caches.nodes, slices: caches.endpointSlices, clock })
   const verdicts = new SpeakerNodes({
     node: flags['node-name'],
     membership,
-    nodes: caches.nodes,
+    nodes: retainedNodes,
     portProbe: host.portProbe,
     kubeProxyPort: readHealthAddress(flags)?.port,
     needsKubeProxy: () =>
@@ -88,6 +89,7 @@ export function composeParts(platform: SpeakerPlatform) {
     membership,
     membershipSide,
     lifecycle,
+    retainedNodes,
     verdicts,
     blockedChecks: composeBlockedChecks(platform, { verdicts, caches, heartbeatPort }),
     dataPlane,

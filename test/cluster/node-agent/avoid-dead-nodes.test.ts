@@ -1,10 +1,21 @@
-/** With deploy/avoid-dead-nodes alone and 100 Services, each node is cut off in turn, and then one hangs. */
+/** With deploy/avoid-dead-nodes alone and 100 Services, each node is cut off in turn, one hangs, and one is deleted. */
 
 import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { after, before, describe, type TestContext, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { endpointSlices } from '../../../src/api/index.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
-import { addressesOf, apply, configure, emptyCluster, kubectl, node } from '../../framework/kubernetes/cluster.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  emptyCluster,
+  kube,
+  kubectl,
+  node,
+  rolledOut,
+} from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent } from '../../framework/kubernetes/installation.ts'
 import { onAllMachines } from '../../framework/kubernetes/machine.ts'
@@ -26,6 +37,8 @@ import {
 const MAX_RECONNECT_MS = 10_000
 /** With a dead Pod in use, so many connections in a row do not succeed. */
 const QUIET_MS = 4000
+/** Speakers have judged a dead node, and agents have their rules, within this time. */
+const VERDICT_MS = 2000
 const HAS_OTHER_SERVERS = JSON.parse(process.env.TEST_CLUSTER!).servers > 1
 
 const PORTS =
@@ -64,6 +77,21 @@ async function leavesApiServer(living: readonly string[], dead: string): Promise
 
 async function hasNoRules(name: string): Promise<boolean> {
   return !(await sh(node(name), 'nft list tables')).includes('metallb-avoid-dead-nodes')
+}
+
+async function hasEndpointOn(name: string): Promise<boolean> {
+  const slices = await kube.list(endpointSlices, { namespace: 'default' })
+  return slices.some(({ endpoints }) => endpoints?.some(({ nodeName }) => nodeName === name))
+}
+
+/** Only a kubelet that starts creates its Node. */
+async function registerAgain(name: string): Promise<void> {
+  await faults.inject('kubelet-stopped', name)
+  await faults.repairAll()
+  await onAllMachines(machine => machine.startDaemons())
+  await until(() => kubectl('wait', '--for=condition=Ready', `node/${name}`).catch(() => false), `${name} to be ready`)
+  await rolledOut()
+  await kubectl('rollout', 'status', '--namespace=default', 'daemonset/named')
 }
 
 const KINDS = { crash: 'link-down', hang: 'node-hangs' } as const
@@ -117,4 +145,43 @@ describe('avoiding dead nodes', () => {
 
   for (const name of NODES.toReversed()) test(`${name} is cut off`, t => measure(t, name, 'crash'))
   test('node2 hangs', t => measure(t, 'node2', 'hang'))
+
+  const retired = NODES.at(-1)!
+
+  test('a node that is drained, switched off and deleted is avoided until its Pods are no endpoints', async t => {
+    const addresses = await addressesOf(await serviceOn('node1'))
+    await kubectl('drain', retired, '--ignore-daemonsets', '--delete-emptydir-data')
+    const fresh = new NewConnections(addresses)
+    t.after(() => fresh.stop())
+    await until(() => fresh.servedForMs >= QUIET_MS, 'the Service to answer')
+    t.after(() => registerAgain(retired))
+
+    await faults.inject('link-down', retired)
+    const failedAt = Date.now()
+    await sleep(VERDICT_MS)
+    await kubectl('delete', 'node', retired)
+    await sleep(QUIET_MS)
+    assert.ok(await hasEndpointOn(retired), 'the Pod outlasts its Node')
+    await until(async () => !(await hasEndpointOn(retired)), 'Kubernetes to remove the endpoints')
+    const removedAt = Date.now()
+    await until(() => fresh.knownUntil > removedAt + QUIET_MS, 'the last connections to end')
+
+    const failures = addresses.flatMap(address => fresh.failures(address, failedAt, Infinity))
+    const lastMs = Math.max(0, ...failures)
+    const summary = `${failures.length} of ${fresh.opened} connections failed, the last after ${lastMs} ms`
+    t.diagnostic(`${summary}; the endpoints were removed after ${removedAt - failedAt} ms`)
+    assert.ok(lastMs <= boundMs('avoided-crash'), summary)
+    await until(() => hasNoRules('node1'), 'the rules to go')
+  })
+
+  test('a deleted Node that still runs keeps its traffic, also without its speaker', async t => {
+    const [address] = await addressesOf(await serviceOn('node1'))
+    await flowTo(t, address!, retired)
+    t.after(() => registerAgain(retired))
+    await kubectl('delete', 'node', retired)
+    await faults.inject('speaker-frozen', retired)
+    await sleep(QUIET_MS + VERDICT_MS)
+    assert.ok(await hasNoRules('node1'))
+    await flowTo(t, address!, retired)
+  })
 })

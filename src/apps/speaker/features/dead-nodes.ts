@@ -11,7 +11,7 @@ export function deadNodes(context: SpeakerContext): SpeakerFeature {
     node,
     namespace,
     membership,
-    nodes: caches.nodes,
+    nodes: context.retainedNodes,
     ownState: caches.ownState,
     controllerState: caches.controllerState,
     kube: kube.within(WRITE_MS),

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { configurationStates, nodes } from '../../../api/index.ts'
+import { configurationStates, endpointSlices, nodes } from '../../../api/index.ts'
 import { Listeners } from '../../../core/collections/listeners.ts'
 import { KubeError, type MemberEvent } from '../../../ports/index.ts'
 import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { FakeNodePorts } from '../../../testing/speaker/fake-node-ports.ts'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { FakeLog } from '../../../testing/system/fake-log.ts'
-import { SpeakerNodes } from '../node-verdict/index.ts'
+import { RetainedNodes, SpeakerNodes } from '../node-verdict/index.ts'
 import { reportOf } from './report.ts'
 import { NodeReporter } from './reporter.ts'
 
@@ -36,6 +36,8 @@ class Setup {
     if (kube.peek(configurationStates, OWN) === undefined) kube.put(configurationStates, { metadata: OWN })
     this.setNode('True')
     this.setOption(enabled)
+    const retained = new RetainedNodes({ nodes: kube.informer(nodes), slices: kube.informer(endpointSlices), clock })
+    retained.start()
     const common = {
       node: 'a',
       membership: {
@@ -43,7 +45,7 @@ class Setup {
         livenessOf: (node: string) => (this.members.has(node) ? ('alive' as const) : this.absence),
         subscribe: (listener: (event: MemberEvent) => void) => this.listeners.add(listener),
       },
-      nodes: kube.informer(nodes),
+      nodes: retained,
       clock,
       log,
     }
@@ -65,6 +67,17 @@ class Setup {
   setNode(ready: string, name = 'b'): void {
     const status = { addresses: ADDRESSES, conditions: [{ type: 'Ready', status: ready }] }
     this.kube.put(nodes, { metadata: { name }, status })
+  }
+
+  setEndpoints(slice: string, ...nodeNames: string[]): void {
+    const endpoints = nodeNames.map(nodeName => ({ nodeName }))
+    this.kube.put(endpointSlices, { metadata: { namespace: 'default', name: slice }, endpoints })
+  }
+
+  /** Two slices still name the node. */
+  deleteNode(): void {
+    for (const slice of ['web', 'dns']) this.setEndpoints(slice, 'a', 'b')
+    this.kube.remove(nodes, { name: 'b' })
   }
 
   setOption(enabled: boolean): void {
@@ -221,7 +234,7 @@ const ENDS: Readonly<Record<string, (setup: Setup) => void>> = {
   },
   'the speaker is back': setup => setup.setMember(true),
   'Kubernetes has noticed': setup => setup.setNode('Unknown'),
-  'the Node is deleted': setup => setup.kube.remove(nodes, { name: 'b' }),
+  'a Node without endpoints is deleted': setup => setup.kube.remove(nodes, { name: 'b' }),
   'the option is turned off': setup => setup.setOption(false),
 }
 
@@ -234,6 +247,48 @@ for (const [name, end] of Object.entries(ENDS))
     await setup.wait(600)
     assert.deepEqual(setup.kube.peek(configurationStates, OWN)?.metadata.annotations, {})
   })
+
+test('a deleted Node stays reported until no slice names it', async () => {
+  const setup = await new Setup().start()
+  await setup.die()
+  setup.deleteNode()
+  setup.setEndpoints('web', 'a')
+  await setup.wait(10_000)
+  assert.deepEqual(setup.reported, ['b'])
+  setup.kube.remove(endpointSlices, { namespace: 'default', name: 'dns' })
+  await setup.wait(50)
+  assert.deepEqual([setup.reported, setup.clock.armed], [[], 0])
+})
+
+test('a deleted Node is reported only when it no longer runs', async () => {
+  const setup = await new Setup().start()
+  setup.deleteNode()
+  setup.setMember(false)
+  await setup.wait(10_000)
+  assert.deepEqual(setup.kube.calls, [])
+  setup.ports.answer = () => undefined
+  await setup.wait(1100)
+  assert.deepEqual(setup.reported, ['b'])
+})
+
+test('a deleted Node that a slice names for ever is forgotten after ten minutes', async () => {
+  const setup = await new Setup().start()
+  await setup.die()
+  setup.deleteNode()
+  await setup.clock.advanceAsync(599_000, 500)
+  assert.deepEqual(setup.reported, ['b'])
+  await setup.wait(2000)
+  assert.deepEqual(setup.reported, [])
+})
+
+test('the ports of a Node that is created again are learned anew', async () => {
+  const setup = await new Setup().start()
+  setup.deleteNode()
+  setup.ports.probes.length = 0
+  setup.setNode('True')
+  await setup.wait(1000)
+  assert.deepEqual(setup.ports.probes, ['192.0.2.2 10250', '192.0.2.2 10256'])
+})
 
 test('probes end ten minutes after the speaker has gone', async () => {
   const setup = await new Setup().start()

@@ -1,13 +1,14 @@
 /** Watches the nodes whose speaker is missing, until it is back or Kubernetes has removed their endpoints. */
-import { type NodeResource, parseNode } from '../../../api/index.ts'
+import { parseNode } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
-import type { Clock, Informer, Members } from '../../../ports/index.ts'
+import type { Clock, Members } from '../../../ports/index.ts'
 import type { VerdictSource } from './node-verdicts.ts'
+import type { NodeSource } from './retained-nodes.ts'
 import { hasFailed, type NodeVerdict } from './verdict.ts'
 
 export interface MissingNodesOptions {
   readonly membership: Members
-  readonly nodes: Informer<NodeResource>
+  readonly nodes: NodeSource
   readonly verdicts: VerdictSource
   readonly clock: Clock
 }

@@ -2,16 +2,17 @@
 import type { NodeResource } from '../../../api/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import type { FailureDetector, Informer, Members, Task, Timer } from '../../../ports/index.ts'
+import type { FailureDetector, Members, Task, Timer } from '../../../ports/index.ts'
 import type { PeerCheck } from '../../../speaker-api/index.ts'
 import { NodeVerdicts, type VerdictListener } from './node-verdicts.ts'
 import { watchOverdueNodes } from './overdue-nodes.ts'
 import type { Host, ProbeOptions } from './probe.ts'
+import type { NodeSource } from './retained-nodes.ts'
 
 export interface SpeakerNodesOptions extends ProbeOptions {
   readonly node: string
   readonly membership: Members & FailureDetector
-  readonly nodes: Informer<NodeResource>
+  readonly nodes: NodeSource
 }
 
 /** Between the probes of healthy nodes, because a new speaker in a large cluster has many to make. */
