@@ -89,7 +89,7 @@ describe('a pool with a gap', () => {
   test('keeps its records through a rollback to 0.6.0, which ignores them', needs(RELEASE), async () => {
     const formerOf = async (name: string) => recordsOf(await read(name)).records?.formerIps
     await setRange(WRONG)
-    await eventually(async () => assert.match((await formerOf('chat'))!.value, /=192\.168\.10\.202,/))
+    await eventually(async () => assert.match((await formerOf('chat'))!.value, /=192\.168\.10\.202\b/))
     const [record, addresses] = [await formerOf('chat'), await addressesOf('chat')]
 
     await setController(RELEASE.commit)
