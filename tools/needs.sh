@@ -29,6 +29,7 @@ install_for_long() {
   install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
   (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
+  (install_nft_1_1) || stop "the nft of Debian 13 could not be unpacked: see the message above"
   (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
 }
 

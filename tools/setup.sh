@@ -230,6 +230,11 @@ install_etcd() {
   unpack_debian_13 etcd etcd-server
 }
 
+# It refuses some rules that the nft of Debian 12 loads.
+install_nft_1_1() {
+  unpack_debian_13 nft-1.1 nftables
+}
+
 # BIRD has TCP-AO since 2.17.
 install_bird_2_17() {
   unpack_debian_13 bird-2.17 bird2

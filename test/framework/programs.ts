@@ -18,6 +18,8 @@ export const CONTAINER_PACKAGES = join(CACHE, 'containers')
 export const FRR_10 = join(CACHE, 'frr-10')
 /** The files of Debian 13's BIRD, with all that it needs. */
 export const BIRD_2_17 = join(CACHE, 'bird-2.17')
+/** The files of Debian 13's nft, with all that it needs. */
+export const NFT_1_1 = join(CACHE, 'nft-1.1')
 /** The files of the kernel that `npm run test:kernel` boots. */
 export const KERNEL = join(CACHE, 'kernel')
 /** The programs of frr-k8s. */

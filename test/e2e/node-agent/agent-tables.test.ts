@@ -11,6 +11,8 @@ import { LinuxReturnPath } from '../../../src/adapters/linux/return-path/index.t
 import { type Address, parseAddress, parseMac, prefixOf } from '../../../src/core/ip/index.ts'
 import { parseReservation } from '../../../src/core/return-path/index.ts'
 import { enterFreshNetwork } from '../../framework/lab/fresh-network.ts'
+import { NFT_1_1 } from '../../framework/programs.ts'
+import { inRelease } from '../../framework/routers/frr-releases.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
 
 /** The name is as long as Linux allows. */
@@ -85,16 +87,28 @@ describe("the node agent's tables", { skip: whyNoRoot() ?? whyNotInstalled('ip',
   })
   beforeEach(() => sh('nft flush ruleset'))
 
-  function assertLoadsWithoutInterfaces(): void {
-    const saved = sh('nft list ruleset')
-    assert.equal(sh(`unshare --net sh -ec 'nft -f -; nft list tables'`, saved), sh('nft list tables'))
+  /** `saver` and `loader` are the root directories of the Debians whose `nft` runs. */
+  function assertLoadsWithoutInterfaces(saver = '/', loader = saver): void {
+    const run = ([program, ...args]: string[], input = '') => execFileSync(program!, args, { input, encoding: 'utf8' })
+    const saved = run(inRelease(saver, ['nft', 'list', 'ruleset']))
+    const load = inRelease(loader, ['nft', '--echo', '--file', '-'])
+    const loaded = run(['unshare', '--net', ...load], saved)
+    assert.deepEqual(loaded.match(/table ip6? \S+/g), sh('nft list tables').match(/table ip6? \S+/g))
   }
 
-  for (const [feature, install] of Object.entries(INSTALL))
-    test(`a firewall that was saved with those of ${feature} loads before the interfaces exist`, () => {
+  for (const [feature, install] of Object.entries(INSTALL)) {
+    const name = `a firewall that was saved with those of ${feature} loads`
+    test(`${name} before the interfaces exist`, () => {
       install()
       assertLoadsWithoutInterfaces()
     })
+
+    test(`${name} on Debian 13, also after an upgrade to it`, { skip: whyNotInstalled(NFT_1_1) }, () => {
+      install()
+      assertLoadsWithoutInterfaces(NFT_1_1)
+      assertLoadsWithoutInterfaces('/', NFT_1_1)
+    })
+  }
 
   test('an outdated copy that a firewall has loaded is replaced', () => {
     const kernel = new LinuxPing()

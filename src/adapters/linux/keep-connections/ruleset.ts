@@ -2,7 +2,7 @@
  * The nftables rules that pass a packet on to another node if this node does not know its connection. Service addresses
  * and next hops change often, so the rules look them up in sets and maps, and need not be rewritten.
  */
-import { addressBytes, BITS, type Family, parseAddress } from '../../../core/ip/index.ts'
+import { addressBytes, type Family, parseAddress } from '../../../core/ip/index.ts'
 import { type PassingEvent, PROBE_SOURCES } from '../../../ports/index.ts'
 import {
   ECHO_ADDRESS_OFFSET,
@@ -16,6 +16,7 @@ import {
 import {
   accept,
   addressField,
+  type Direction,
   destinationIn,
   drop,
   goto,
@@ -162,17 +163,21 @@ function outputTestChains(family: Family, port: number, foreign: Uint8Array): Ch
 }
 
 function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rules'] {
-  const prober = nft.transport(nft.UDP_HEADER + ECHO_ADDRESS_OFFSET, BITS[family] / 8)
   const isFromLink = [nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL), nft.isIn(nft.KEYS.interface, 'links')]
-  const turnAround = [
-    nft.setAddress(family, 'saddr', addressField(family, 'daddr')),
-    nft.setAddress(family, 'daddr', prober),
+  const echo = (way: Direction) => [
+    ...isProbe,
+    nft.isIn(nft.KEYS.interface, 'links'),
+    nft.turnAround(family, way, nft.UDP_HEADER + ECHO_ADDRESS_OFFSET),
+    nft.duplicate(family),
+    drop,
   ]
   return [
     [iif('==', LOOPBACK), hasType('renewal'), renewLease, drop],
     [iif('==', LOOPBACK), hasType('query'), isLeased, nft.toSourcePort, accept],
     // The kernel sends a probe back itself, so probes are answered also while the node agent restarts.
-    [...isProbe, nft.isIn(nft.KEYS.interface, 'links'), ...turnAround, nft.duplicate(family), drop],
+    echo('original'),
+    // Conntrack takes a probe for a reply if this node has probed its sender first.
+    echo('reply'),
     [hasType('echo'), nft.ttl(family, ON_LINK_TTL - 1, ON_LINK_TTL - 1), accept],
     [hasType('claim'), ...isFromLink, accept],
     [hasType('request'), ...isFromLink, accept],

@@ -39,6 +39,8 @@ export const NFT_META_IIF = 4
 export const NFT_META_IIFNAME = 6
 const NFT_META_IIFTYPE = 8
 const NFT_CT_DIRECTION = 1
+const NFT_CT_DESTINATION = { ipv4: 20, ipv6: 22 } as const
+const DIRECTIONS = { original: 0, reply: 1 } as const
 const NFT_PAYLOAD_LL_HEADER = 0
 export const NFT_PAYLOAD_NETWORK_HEADER = 1
 export const NFT_DYNSET_OPS = { add: 0, update: 1 } as const
@@ -66,6 +68,7 @@ export interface Field {
 }
 
 export type Operator = keyof typeof OPERATORS
+export type Direction = keyof typeof DIRECTIONS
 type MarkKind = 'meta' | 'ct'
 
 /** Numbers in nftables attributes are big-endian. Marks and interface indexes in registers are not. */
@@ -151,8 +154,13 @@ export function ethernet(operator: Operator): Statement {
 export const sourceMac = (mac: Mac): Statement => [...ethernet('=='), loadMac(REGISTER), compare('==', macBytes(mac))]
 
 /** `ct direction WHICH` */
-export function direction(which: 'original' | 'reply'): Statement {
-  return [load('ct', NFT_CT_DIRECTION), compare('==', Uint8Array.of(which === 'reply' ? 1 : 0))]
+export function direction(which: Direction): Statement {
+  return [load('ct', NFT_CT_DIRECTION), compare('==', Uint8Array.of(DIRECTIONS[which]))]
+}
+
+/** `ct WHICH ip daddr` */
+export function loadTrackedDestination(family: Family, which: Direction, dreg = REGISTER): Attribute {
+  return expression('ct', { dreg, key: NFT_CT_DESTINATION[family], direction: Uint8Array.of(DIRECTIONS[which]) })
 }
 
 /** `ip daddr @SET` */

@@ -6,10 +6,13 @@ import {
   be32,
   bitwise,
   compare,
+  type Direction,
   data,
+  direction,
   expression,
   type Field,
   load,
+  loadTrackedDestination,
   NFT_DYNSET_OPS,
   NFT_META_IIF,
   NFT_META_IIFNAME,
@@ -169,13 +172,38 @@ export function setTtl(family: Family, value: number): Statement {
 
 /** `ip saddr set SOURCE` */
 export function setAddress(family: Family, which: 'saddr' | 'daddr', source: Field | Uint8Array): Statement {
-  const write = expression('payload', {
+  return [read(source), writeAddresses(family, addressField(family, which))]
+}
+
+/**
+ * `ct direction WAY @nh,96,64 set @nh,START,64 ip saddr set ct WAY ip daddr`: the packet's destination becomes its
+ * source, and the address at `offset` after the IP header becomes its destination.
+ *
+ * The plain form, `ip daddr set @th,OFFSET,32`, would be refused by nft 1.1 when a saved firewall is loaded, because it
+ * assigns a number to an address. Newer kernels skip a write that begins in the middle of an address. So one write
+ * covers both addresses, and conntrack then supplies the former destination.
+ */
+export function turnAround(family: Family, way: Direction, offset: number): Statement {
+  const [source, destination] = [addressField(family, 'saddr'), addressField(family, 'daddr')]
+  const both = { ...source, length: source.length + destination.length }
+  return [
+    ...direction(way),
+    // The destination is the header's last field, so these bytes end with the wanted address.
+    read({ ...both, offset: destination.offset + offset }),
+    writeAddresses(family, both),
+    loadTrackedDestination(family, way),
+    writeAddresses(family, source),
+  ]
+}
+
+/** Writes the register to one address or to both, and updates the checksums. */
+function writeAddresses(family: Family, target: Field): Attribute {
+  return expression('payload', {
     sreg: REGISTER,
-    ...addressField(family, which),
+    ...target,
     ...(family === 'ipv4' && IPV4_CHECKSUM),
     checksumFlags: NFT_PAYLOAD_L4CSUM_PSEUDOHDR,
   })
-  return [read(source), write]
 }
 
 /** `udp dport set udp sport` */

@@ -3,12 +3,20 @@ import { type Address, addressBytes, BITS, type Family } from '../../../core/ip/
 import type { Frontend } from '../../../ports/index.ts'
 import { type Attribute, uint32 } from '../netlink/request.ts'
 import { domainOf } from '../sockets/socket-options.ts'
-import { addressField, compare, data, expression, netmask, REGISTER, type Statement } from './expressions.ts'
+import {
+  addressField,
+  compare,
+  data,
+  expression,
+  loadTrackedDestination,
+  netmask,
+  REGISTER,
+  type Statement,
+} from './expressions.ts'
 import { NFT_META_L4PROTO, PROTOCOLS, read, transport } from './packets.ts'
 import { concatenation, type SetType, TYPES } from './table.ts'
 
 const NFT_REG32_00 = 8
-const NFT_CT_DESTINATION = { ipv4: 20, ipv6: 22 } as const
 const NFT_NAT_DNAT = 1
 const NFT_NG_RANDOM = 1
 const NFT_FIB_RESULT_ADDRTYPE = 3
@@ -43,7 +51,7 @@ export function address(family: Family, which: 'saddr' | 'daddr', length = BITS[
 export function originalDestination(family: Family): Selector {
   return {
     type: TYPES[family],
-    load: dreg => [expression('ct', { dreg, key: NFT_CT_DESTINATION[family], direction: Uint8Array.of(0) })],
+    load: dreg => [loadTrackedDestination(family, 'original', dreg)],
   }
 }
 
