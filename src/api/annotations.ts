@@ -375,6 +375,13 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'concepts/node-failure.md#the-node-only-pauses',
   },
   {
+    name: 'report-request',
+    on: 'ConfigurationState',
+    value: 'random text',
+    help: 'The controller asks the speakers to confirm their reports of unreachable nodes.',
+    guide: 'guide/high-availability.md#fast-endpoint-removal',
+  },
+  {
     name: 'unreachable-nodes',
     on: 'ConfigurationState',
     value: 'JSON',

@@ -38,6 +38,9 @@ export function removalDelayMsOf({ metadata }: ConfigurationStateResource): numb
   return Number(metadata.annotations?.[ENDPOINT_REMOVAL_DELAY_ANNOTATION]) || 0
 }
 
+/** Annotation of the controller's object: a random text, which speakers repeat to show that their reports are fresh. */
+export const REPORT_REQUEST_ANNOTATION = 'metallb.io/report-request'
+
 /** Annotation of a speaker's object: the nodes from which it gets no heartbeat and no answer. */
 export const UNREACHABLE_NODES_ANNOTATION = 'metallb.io/unreachable-nodes'
 

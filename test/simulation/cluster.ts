@@ -13,7 +13,6 @@ const SYNC_MS = 250
 const BURST = 8
 /** Stalls that must move no address, by default and with `--fast-failover`. */
 const STALL_MS = { usual: 200, fast: 30 }
-const JUMP_MS = 3_600_000
 
 /** What a fault does beside the state of nodes and network. It may return its repair. */
 type Action = (fault: Fault) => (() => void) | undefined
@@ -86,11 +85,7 @@ export class Cluster {
     'speaker-stalls': ({ on }) => {
       this.machine(on[0]!).stall(this.world.setup.fastFailover ? STALL_MS.fast : STALL_MS.usual)
     },
-    'clock-jumps': ({ on }) => {
-      const process = this.machine(on[0]!).speaker?.process
-      process?.jump(JUMP_MS)
-      return () => process?.jump(-JUMP_MS)
-    },
+    'clock-jumps': ({ on }) => this.world.clocks.step(on[0]!),
     'pods-move': ({ id, on }) => {
       const { controlPlane } = this
       const local = allServices(this.world.setup).filter(({ policy }) => policy === 'Local')

@@ -17,6 +17,8 @@ interface ProcessOptions {
   readonly onStall?: (ms: number) => void
   /** When its monotonic clock showed 0. Default: a random time. */
   readonly startMs?: number
+  /** How far the wall clock of its machine is ahead. */
+  readonly wallOffsetMs?: () => number
 }
 
 /**
@@ -30,6 +32,7 @@ export class Process implements Clock {
   readonly #random: Random
   readonly #onStall: ProcessOptions['onStall']
   readonly #startMs: number
+  readonly #wallOffsetMs: () => number
   readonly #overdueTimers: Callback[] = []
   readonly #arrivals: Callback[] = []
   /** The rest of the present turn of the event loop. Undefined if the process has no backlog. */
@@ -38,14 +41,14 @@ export class Process implements Clock {
   #lastRunMs: number | undefined
   #period = { endMs: 0, readings: 0 }
   #worker: Process | undefined
-  #wallOffsetMs = 0
   #alive = true
   #frozen = false
 
-  constructor(scheduler: Scheduler, random: Random, { onStall, startMs }: ProcessOptions = {}) {
+  constructor(scheduler: Scheduler, random: Random, { onStall, startMs, wallOffsetMs }: ProcessOptions = {}) {
     this.#scheduler = scheduler
     this.#random = random
     this.#onStall = onStall
+    this.#wallOffsetMs = wallOffsetMs ?? (() => 0)
     this.#startMs = startMs ?? scheduler.now - random.next() * 1e6
   }
 
@@ -59,7 +62,10 @@ export class Process implements Clock {
 
   /** A second thread. It freezes and ends with the process, but it has little to do, and so is never slow. */
   get worker(): Process {
-    this.#worker ??= new Process(this.#scheduler, this.#random, { startMs: this.#startMs })
+    this.#worker ??= new Process(this.#scheduler, this.#random, {
+      startMs: this.#startMs,
+      wallOffsetMs: this.#wallOffsetMs,
+    })
     return this.#worker
   }
 
@@ -69,7 +75,7 @@ export class Process implements Clock {
   }
 
   now(): number {
-    return WALL_START + this.#scheduler.now + this.#aheadMs + this.#wallOffsetMs
+    return WALL_START + this.#scheduler.now + this.#aheadMs + this.#wallOffsetMs()
   }
 
   monotonic(): number {
@@ -97,11 +103,6 @@ export class Process implements Clock {
   /** Runs the callback for an external event, such as a datagram or a connection, as soon as the process runs. */
   arrive(callback: Callback): void {
     this.#runOrQueue(callback, this.#arrivals)
-  }
-
-  /** Changes the wall clock only. */
-  jump(ms: number): void {
-    this.#wallOffsetMs += ms
   }
 
   /** As SIGSTOP does. */

@@ -11,6 +11,7 @@ import { Network } from './network/network.ts'
 import { addressOf, macOf } from './network/plan.ts'
 import { Segment } from './network/segment.ts'
 import type { Setup } from './setup.ts'
+import { WallClocks } from './wall-clocks.ts'
 
 const ignore = () => {}
 
@@ -35,6 +36,7 @@ export class World {
   readonly setup: Setup
   readonly scheduler = new Scheduler()
   readonly dice: Dice
+  readonly clocks: WallClocks
   readonly network: Network
   readonly segment: Segment
   readonly kube = new FakeKube()
@@ -47,6 +49,7 @@ export class World {
   constructor(setup: Setup) {
     this.setup = setup
     this.dice = new Dice(setup.seed)
+    this.clocks = new WallClocks(setup.seed, setup.nodes)
     for (const name of [...setup.nodes, 'router']) this.#machines.set(addressOf(name), name).set(macOf(name), name)
     const isCut = (from: string, to: string) => !this.faults.routes(this.machineAt(from)!, this.machineAt(to)!)
     const isFiltered: Filter = (protocol, port, from, to) => {

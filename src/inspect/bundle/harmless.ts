@@ -12,7 +12,7 @@ const OUR_ANNOTATIONS = [
   'prefix-from-interface|prefix-within|keep-old-prefix|link-prefixes',
   'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|peer-from|tcp-ao-secret',
   'as-path-prepend|med|link-bandwidth|return-path-gateways|certificate-sha256',
-  'fast-endpoint-removal|endpoint-removal-delay-ms|unreachable-nodes',
+  'fast-endpoint-removal|endpoint-removal-delay-ms|report-request|unreachable-nodes',
   'speaker-state|host-addresses|address-conflicts|node-agent-problems',
   'kube-proxy-replacement',
 ].join('|')

@@ -22,6 +22,7 @@ const KEPT_ANNOTATIONS = [
   'metallb.io/quarantine',
   'metallb.io/ttl-security',
   'metallb.io/as-path-prepend',
+  'metallb.io/report-request',
   'metallb.io/unreachable-nodes',
   'metallb.io/speaker-state',
   'metallb.io/kube-proxy-replacement',

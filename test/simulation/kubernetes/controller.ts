@@ -23,7 +23,8 @@ import { NAMESPACE } from './objects.ts'
 /** One process stands for both replicas, whose leader is on the last node. Returns a function that kills it. */
 export function startController(world: World): () => void {
   const { noFailBack, fastEndpointRemoval, removeBackendEndpoints, apiNode = 'control' } = world.setup
-  const clock = new Process(world.scheduler, world.dice)
+  const leaderNode = world.setup.nodes.at(-1)!
+  const clock = new Process(world.scheduler, world.dice, { wallOffsetMs: () => world.clocks.offsetMsOf(leaderNode) })
   const api = new ApiClient(world, clock, apiNode)
   const common = { ...UNOBSERVED, services: api.of(services), lbClass: '', clock, log: world.logOf('controller') }
   if (noFailBack) {
@@ -40,7 +41,7 @@ export function startController(world: World): () => void {
     recorder.start()
     world.every(1000, () => {
       const led = leads
-      const hasLeader = world.faults.runsPrograms(world.setup.nodes.at(-1)!)
+      const hasLeader = world.faults.runsPrograms(leaderNode)
       if (hasLeader) leaderSeenMs = world.now
       leads = hasLeader || world.now - leaderSeenMs >= LEASE_MS
       if (leads && !led) recorder.writePending()

@@ -102,6 +102,7 @@ export class Machine {
     const { name: node, kubeProxy, flags } = this
     const process = new Process(world.scheduler, world.dice, {
       onStall: ms => world.record({ kind: 'stall', node, ms, delaysHeartbeats: false }),
+      wallOffsetMs: () => world.clocks.offsetMsOf(node),
     })
     const api = new ApiClient(world, process, node)
     const podUid = world.kube.put(pods, speakerPod(node, 'Running')).metadata.uid!

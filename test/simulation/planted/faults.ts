@@ -54,6 +54,14 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     option: 'fastEndpointRemoval',
   },
   {
+    name: "a report is judged by the time of the speaker's clock",
+    file: 'control/shared/dead-nodes/freshness.ts',
+    change: ['if (request === undefined) return Math.abs', 'return Math.abs'],
+    breaks: 'endpoints-removed',
+    during: ['reboot', 'link-down'],
+    option: 'fastEndpointRemoval',
+  },
+  {
     name: 'a drained node keeps its addresses',
     file: 'core/announcement/preferences.ts',
     change: ['name => drainOf(name, state)', '() => undefined'],

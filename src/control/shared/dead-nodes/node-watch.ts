@@ -5,8 +5,9 @@ import {
   type MissingNodesOptions,
   msUntilPauseIsRuledOut,
   type NodeVerdict,
+  probeMsOf,
 } from '../node-verdict/index.ts'
-import { isDueForRenewal, type Report } from './report.ts'
+import { type Finding, isDueForRenewal, type Report } from './report.ts'
 
 export interface NodeWatchOptions extends MissingNodesOptions {
   readonly node: string
@@ -17,16 +18,24 @@ export interface NodeWatchOptions extends MissingNodesOptions {
 const OP = 'fastEndpointRemoval'
 /** In a shutdown, the probes find the ports closed within this time after the speaker's stop. */
 const SHUTDOWN_MS = 1500
+/** If the next probe is this much overdue, the speaker has probably been paused, and the node may be back. */
+const OVERDUE_MS = 500
+
+interface FailedNode extends Finding {
+  /** Until this monotonic time, a request is answered without waiting for the next probe. */
+  readonly currentUntilMs: number
+}
 
 export class NodeWatch {
   /** A node that is back within this time is not reported, unless it shuts down. */
   delayMs = 0
   readonly #options: NodeWatchOptions
   readonly #changed: () => void
-  readonly #failed = new Map<string, number>()
+  readonly #failed = new Map<string, FailedNode>()
   /** The nodes that have failed for less than the delay. */
   readonly #waiting = new Map<string, Timer>()
   readonly #missing: MissingNodes
+  #request = ''
 
   /** Starts at once. `changed` is called when the report has changed. */
   constructor(options: NodeWatchOptions, changed: () => void) {
@@ -40,6 +49,16 @@ export class NodeWatch {
 
   get report(): Report {
     return this.#failed
+  }
+
+  /** Confirms the report to the controller that has made this request. */
+  answer(request: string): void {
+    if (request === this.#request) return
+    this.#request = request
+    const nowMs = this.#options.clock.monotonic()
+    for (const [node, failed] of this.#failed)
+      if (nowMs <= failed.currentUntilMs) this.#failed.set(node, { ...failed, request })
+    this.#changed()
   }
 
   stop(): void {
@@ -81,14 +100,19 @@ export class NodeWatch {
     return membership.livenessOf(node) === 'left' && clock.monotonic() - missingSinceMs < SHUTDOWN_MS
   }
 
-  #report(node: string, { code, message }: NodeVerdict): void {
+  #report(node: string, failure: NodeVerdict): void {
     const { clock, log } = this.#options
-    const reportedMs = this.#failed.get(node)
-    if (reportedMs === undefined)
+    const { code, message } = failure
+    const before = this.#failed.get(node)
+    if (before === undefined)
       log.warn({ op: OP, node, reason: code, msg: `no heartbeat, and ${message}: reporting it as unreachable` })
-    else if (!isDueForRenewal(reportedMs, clock.now())) return
-    this.#failed.set(node, clock.now())
-    this.#changed()
+    const keepsTime = before !== undefined && !isDueForRenewal(before.timeMs, clock.now())
+    this.#failed.set(node, {
+      timeMs: keepsTime ? before.timeMs : clock.now(),
+      request: this.#request,
+      currentUntilMs: clock.monotonic() + probeMsOf(failure) + OVERDUE_MS,
+    })
+    if (!keepsTime || before.request !== this.#request) this.#changed()
   }
 
   #withdraw(node: string): void {

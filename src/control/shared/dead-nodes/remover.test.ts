@@ -24,11 +24,15 @@ import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
 import { type BackendCaches, onlyIngressBackends } from './backends.ts'
 import { onlyEndpoints } from './endpoints.ts'
 import { EndpointRemover } from './remover.ts'
+import { formatReport } from './report.ts'
 
 const NAMESPACE = 'metallb-system'
+const CONTROLLER = { namespace: NAMESPACE, name: 'controller' }
 const FINDING = '2 of 3 speakers get no heartbeat and no answer from node c'
 const READY = { type: 'Ready', status: 'True' }
 const GATE = { type: 'example.com/gate', status: 'True' }
+
+type ReportOptions = { ageMs?: number; namespace?: string; request?: string }
 
 /**
  * Speakers on the nodes a, b and c, and a load balancer `web` with a Pod on each. A Pod's name begins with its node.
@@ -40,12 +44,14 @@ class Setup {
   readonly metrics = new FakeMetrics()
   readonly recorder = new FakeRecorder()
   readonly remover: EndpointRemover
+  #draws = 0
   readonly #backends: BackendCaches | undefined
 
   constructor({ backends = false } = {}) {
     if (backends)
       this.#backends = { routes: [this.kube.informer(ingresses)], grants: this.kube.informer(referenceGrants) }
     for (const node of ['a', 'b', 'c']) this.report(node, [])
+    this.kube.put(configurationStates, { metadata: CONTROLLER })
     this.service('web', ['a1', 'b1', 'c1'])
     this.remover = this.addReplica()
   }
@@ -69,15 +75,17 @@ class Setup {
       recorder,
       metrics,
       clock,
-      random: { next: () => chance, bytes: length => new Uint8Array(length) },
+      random: { next: () => chance + ++this.#draws / 1e9, bytes: length => new Uint8Array(length) },
       log,
     })
     remover.start()
     return remover
   }
 
-  report(speaker: string, nodes: readonly string[], { ageMs = 0, namespace = NAMESPACE } = {}): void {
-    const text = JSON.stringify(Object.fromEntries(nodes.map(node => [node, this.clock.now() - ageMs])))
+  /** Without a request, it is the report of a speaker of 0.6.0. */
+  report(speaker: string, nodes: readonly string[], options: ReportOptions = {}): void {
+    const { ageMs = 0, namespace = NAMESPACE, request } = options
+    const text = formatReport(new Map(nodes.map(node => [node, { timeMs: this.clock.now() - ageMs, request }]))) ?? ''
     const metadata = {
       namespace,
       name: `speaker-${speaker}`,
@@ -91,6 +99,16 @@ class Setup {
   async agreeOn(...nodes: string[]): Promise<void> {
     for (const speaker of ['a', 'b']) this.report(speaker, nodes)
     await this.clock.advanceAsync(1)
+  }
+
+  /** The speakers on a and b report c, and repeat this request. Their clocks are so much behind. */
+  async answer(request: string, ageMs = 0): Promise<void> {
+    for (const speaker of ['a', 'b']) this.report(speaker, ['c'], { request, ageMs })
+    await this.clock.advanceAsync(1)
+  }
+
+  get request(): string {
+    return this.kube.peek(configurationStates, CONTROLLER)?.metadata.annotations?.['metallb.io/report-request'] ?? ''
   }
 
   service(name: string, podNames: readonly string[], spec: ServiceResource['spec'] = {}, ip = '192.0.2.1'): void {
@@ -195,7 +213,7 @@ test('the Pod of a dead node is marked, with an event and a metric, and its othe
   assert.deepEqual([...setup.metrics.series], [[series, 1]])
 })
 
-test('one speaker, stale reports and speakers of another installation cause no request', async () => {
+test('one speaker, stale reports and speakers of another installation touch no Pod', async () => {
   const setup = new Setup()
   setup.report('a', ['c'])
   await setup.clock.advanceAsync(1)
@@ -203,7 +221,10 @@ test('one speaker, stale reports and speakers of another installation cause no r
   await setup.clock.advanceAsync(1)
   setup.report('b', ['c'], { ageMs: 4000 })
   await setup.clock.advanceAsync(1)
-  assert.deepEqual([setup.kube.calls, setup.recorder.events], [[], []])
+  assert.deepEqual(
+    [setup.kube.calls, setup.recorder.events],
+    [['patch configurationstates metallb-system/controller'], []],
+  )
   assert.deepEqual(
     setup.log.lines.map(({ fields }) => fields.reason),
     ['tooFewReports', 'staleReports'],
@@ -211,6 +232,72 @@ test('one speaker, stale reports and speakers of another installation cause no r
   await setup.agreeOn('c')
   assert.deepEqual(setup.notReady, ['c1'])
 })
+
+for (const behindMs of [0, 4000, -4000, 86_400_000])
+  test(`reports count once they repeat a request, with clocks that are ${behindMs} ms behind`, async () => {
+    const setup = new Setup()
+    await setup.answer('', behindMs)
+    assert.deepEqual(setup.notReady, [])
+    setup.clock.jump(behindMs)
+    await setup.answer(setup.request, behindMs)
+    assert.deepEqual(setup.notReady, ['c1'])
+  })
+
+test('answers that arrive late do not count, whatever time they show, and are requested again', async () => {
+  const setup = new Setup()
+  await setup.answer('')
+  const first = setup.request
+  await setup.clock.advanceAsync(3001)
+  await setup.answer(first)
+  assert.deepEqual(setup.notReady, [])
+  await setup.answer(setup.request)
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+test('a controller that starts does not take earlier answers for fresh, and asks only once', async () => {
+  const setup = new Setup()
+  await setup.answer('')
+  await setup.remover.stop()
+  await setup.answer(setup.request)
+  setup.kube.calls.length = 0
+  setup.addReplica()
+  await setup.clock.advanceAsync(60_000, 1000)
+  assert.deepEqual(setup.kube.calls, ['patch configurationstates metallb-system/controller'])
+})
+
+test("the answers count if another replica has overwritten this one's request", async () => {
+  const setup = new Setup()
+  await setup.answer('')
+  const annotations = { 'metallb.io/report-request': 'other' }
+  setup.kube.put(configurationStates, { metadata: { ...CONTROLLER, annotations } })
+  await setup.answer('other')
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+test('a request that fails is sent again', async () => {
+  const setup = new Setup()
+  setup.kube.fail = () => {
+    if (setup.clock.monotonic() < 100) throw new KubeError('NETWORK', 'no answer')
+  }
+  await setup.answer('')
+  await setup.clock.advanceAsync(1000, 100)
+  await setup.answer(setup.request)
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+for (const [ageMs, notReady] of [
+  [2900, ['c1']],
+  [3100, []],
+  [-3100, []],
+] as const)
+  test(`a report of 0.6.0 from ${ageMs} ms ago, and one that repeats a request, mark ${notReady.length} Pods`, async () => {
+    const setup = new Setup()
+    await setup.answer('')
+    setup.report('a', ['c'], { request: setup.request })
+    setup.report('b', ['c'], { ageMs })
+    await setup.clock.advanceAsync(1)
+    assert.deepEqual(setup.notReady, notReady)
+  })
 
 test('only Pods behind load balancers that we serve are marked', async () => {
   const setup = new Setup()

@@ -32,6 +32,7 @@ import { announcersByService } from './announcers.ts'
 import { type BackendCaches, backendKeys } from './backends.ts'
 import { deletionRiskOf } from './deletion.ts'
 import { decidePods, keepInstead, type PodDecision } from './endpoints.ts'
+import { Freshness } from './freshness.ts'
 import { MarkedNodes } from './marked-nodes.ts'
 import { markNotReady, readPod } from './not-ready.ts'
 import { reportOf } from './report.ts'
@@ -88,6 +89,7 @@ export class EndpointRemover implements Task {
   readonly #queue: WorkQueue
   readonly #sliceWriter: SliceWriter | undefined
   readonly #markedNodes: MarkedNodes
+  readonly #freshness: Freshness
   readonly #decisions: Counter
   readonly #outages = new Map<string, Outage>()
   /** The verdict that was logged last, by node. */
@@ -102,6 +104,7 @@ export class EndpointRemover implements Task {
     const isReported = (node: string) => this.#outages.has(node)
     this.#sliceWriter = options.backends && new SliceWriter({ ...options, isReported, backoffMs })
     this.#markedNodes = new MarkedNodes(options)
+    this.#freshness = new Freshness(options)
     this.#decisions = metrics.counter(CONTROLLER_METRICS.deadNodePods)
   }
 
@@ -112,6 +115,7 @@ export class EndpointRemover implements Task {
       if (this.#outages.size > 0) review()
     }
     this.#subscriptions.add(
+      states.subscribe(({ object }) => this.#freshness.follow(object)),
       states.subscribe(review),
       slices.subscribe(reviewInOutage),
       layer2Statuses.subscribe(reviewInOutage),
@@ -133,7 +137,12 @@ export class EndpointRemover implements Task {
     const decisions = this.#decide(this.#judge(stillMarked))
     for (const decision of decisions.filter(({ remove }) => !remove)) this.#keep(decision)
     const due = decisions.filter(({ remove }) => remove)
-    if (due.length === 0) return 'done'
+    const result = due.length === 0 ? 'done' : await this.#removeBatch(due)
+    if (decisions.some(({ reason }) => reason.code === 'staleReports')) await this.#freshness.request()
+    return result
+  }
+
+  async #removeBatch(due: readonly PodDecision[]): Promise<'done' | 'retry'> {
     const slicesBefore = this.#options.slices.list()
     const markings = await Promise.all(this.#batchOf(due).map(decision => this.#remove(decision)))
     const notReady = markings.flatMap(marking => marking?.notReady ?? [])
@@ -151,9 +160,9 @@ export class EndpointRemover implements Task {
   }
 
   #judge(stillMarked: number): Map<string, RemovalVerdict> {
-    const { states, namespace, clock } = this.#options
+    const { states, namespace } = this.#options
     const speakers = states.list().filter(state => state.metadata.namespace === namespace && isSpeakerState(state))
-    return judgeNodes(speakers.map(reportOf), clock.now(), stillMarked)
+    return judgeNodes(speakers.map(reportOf), finding => this.#freshness.isFresh(finding), stillMarked)
   }
 
   /** Without the Pods that are settled already. */
@@ -188,8 +197,8 @@ export class EndpointRemover implements Task {
     for (const node of this.#logged.keys()) if (!verdicts.has(node)) this.#logged.delete(node)
     for (const [node, { code, message }] of verdicts) {
       const before = this.#logged.get(node)
-      const awaitsRenewal = code === 'staleReports' && before === 'nodeUnreachable'
-      if (code === before || awaitsRenewal) continue
+      const awaitsConfirmation = code === 'staleReports' && before === 'nodeUnreachable'
+      if (code === before || awaitsConfirmation) continue
       this.#logged.set(node, code)
       this.#options.log.info({ op: OP, node, reason: code, msg: message })
     }

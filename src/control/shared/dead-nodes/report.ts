@@ -1,37 +1,52 @@
 /** What a speaker tells the controllers about unreachable nodes, in an annotation of its ConfigurationState. */
 import { type ConfigurationStateResource, UNREACHABLE_NODES_ANNOTATION } from '../../../api/index.ts'
 
-/** By node: when the probe ended that it did not answer, in milliseconds since 1970. */
-export type Report = ReadonlyMap<string, number>
+export interface Finding {
+  /** When it was made or renewed, by the speaker's wall clock. Controllers of 0.6.0 go by this time. */
+  readonly timeMs: number
+  /**
+   * The last request of a controller after which the speaker still found the node dead. It is empty if there was none,
+   * and absent from a speaker of 0.6.0.
+   */
+  readonly request?: string | undefined
+}
 
-/** A write or a watch event can be delayed until the node is back, for example if the API server ran on it. */
-export const FRESH_MS = 3000
-/** Every speaker receives every write, so reports are renewed less often than they expire. */
+/** By node. */
+export type Report = ReadonlyMap<string, Finding>
+
+/** No node can have this name, and controllers of 0.6.0 skip an entry that is not a number. */
+const REQUESTS_KEY = '_requests'
 const RENEW_MS = 5000
 
-/** Undefined for an empty report, which has no annotation. */
+/** For example `{"node2":1767225600000,"_requests":{"node2":"k3x9"}}`. An empty report has no annotation. */
 export function formatReport(report: Report): string | undefined {
-  return report.size === 0 ? undefined : JSON.stringify(Object.fromEntries(report))
+  if (report.size === 0) return undefined
+  const byNode = (field: keyof Finding) => Object.fromEntries([...report].map(([node, one]) => [node, one[field]]))
+  return JSON.stringify({ ...byNode('timeMs'), [REQUESTS_KEY]: byNode('request') })
 }
 
 /** Invalid text reports nothing. */
 export function reportOf({ metadata }: ConfigurationStateResource): Report {
+  const report = new Map<string, Finding>()
   const text = metadata.annotations?.[UNREACHABLE_NODES_ANNOTATION]
-  if (text === undefined) return new Map()
+  if (text === undefined) return report
   try {
-    const entries = Object.entries<unknown>(JSON.parse(text))
-    return new Map(entries.filter((entry): entry is [string, number] => typeof entry[1] === 'number'))
+    const { [REQUESTS_KEY]: requests, ...times } = JSON.parse(text)
+    for (const [node, timeMs] of Object.entries(times)) {
+      const request = requests?.[node]
+      if (typeof timeMs !== 'number') continue
+      report.set(node, typeof request === 'string' ? { timeMs, request } : { timeMs })
+    }
+    return report
   } catch {
     return new Map()
   }
 }
 
-/** The difference counts in both directions, because the time is that of another node's clock. */
-export function isFresh(reportedMs: number, nowMs: number): boolean {
-  return Math.abs(nowMs - reportedMs) <= FRESH_MS
-}
-
-/** All speakers renew at the same times of day, so that their reports are fresh together. */
+/**
+ * A renewal makes the controllers look at the node again. All speakers renew at the same times of day, so that a
+ * controller of 0.6.0 finds their reports fresh together.
+ */
 export function isDueForRenewal(reportedMs: number, nowMs: number): boolean {
   return Math.floor(nowMs / RENEW_MS) !== Math.floor(reportedMs / RENEW_MS)
 }

@@ -29,6 +29,7 @@ class Setup {
   readonly ports = new FakeNodePorts(this.clock)
   absence: 'dead' | 'left' = 'dead'
   delayMs: string | undefined
+  request: string | undefined
   reporter!: NodeReporter
 
   async start(enabled = true): Promise<this> {
@@ -83,6 +84,7 @@ class Setup {
   setOption(enabled: boolean): void {
     const annotations: Record<string, string> = enabled ? { 'metallb.io/fast-endpoint-removal': 'true' } : {}
     if (this.delayMs) annotations['metallb.io/endpoint-removal-delay-ms'] = this.delayMs
+    if (this.request) annotations['metallb.io/report-request'] = this.request
     this.kube.put(configurationStates, { metadata: { namespace, name: 'controller', annotations } })
   }
 
@@ -100,6 +102,14 @@ class Setup {
 
   wait(ms: number): Promise<void> {
     return this.clock.advanceAsync(ms, 50)
+  }
+
+  /** Returns the request that the report names a moment later. */
+  async ask(request: string): Promise<string | undefined> {
+    this.request = request
+    this.setOption(true)
+    await this.wait(1)
+    return reportOf(this.kube.peek(configurationStates, OWN)!).get('b')?.request
   }
 
   get reported(): string[] {
@@ -171,14 +181,35 @@ test('a dead node stays reported while it boots', async () => {
 
 test('a report is renewed when the time of day reaches a multiple of 5 s', async () => {
   const setup = await new Setup().start()
-  const times: number[] = []
-  setup.kube.informer(configurationStates).subscribe(({ object }) => times.push(...reportOf(object).values()))
+  const times: (number | undefined)[] = []
+  setup.kube.informer(configurationStates).subscribe(({ object }) => times.push(reportOf(object).get('b')?.timeMs))
   await setup.die()
   await setup.wait(10_000)
   assert.deepEqual(
-    times.map(time => time % 60_000),
+    times.flatMap(time => time ?? []).map(time => time % 60_000),
     [1500, 5000, 10_000],
   )
+})
+
+for (const answer of [undefined, 'accepted'] as const)
+  test(`a request is answered at once while a node ${answer ? 'hangs' : 'is silent'}`, async () => {
+    const setup = await new Setup().start()
+    setup.ports.answer = () => answer
+    setup.setMember(false)
+    await setup.wait(3500)
+    for (const request of ['1', '2', '3', '4', '5']) {
+      assert.equal(await setup.ask(request), request)
+      await setup.wait(850)
+    }
+  })
+
+test('a speaker that was paused answers a request only after a probe', async () => {
+  const setup = await new Setup().start()
+  await setup.die()
+  setup.clock.stall(10_000)
+  assert.equal(await setup.ask('1'), '')
+  await setup.wait(600)
+  assert.equal(await setup.ask('1'), '1')
 })
 
 const ALIVE: Readonly<Record<string, FakeNodePorts['answer']>> = {

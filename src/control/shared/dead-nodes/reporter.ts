@@ -3,6 +3,7 @@ import {
   type ConfigurationStateResource,
   configurationStates,
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
+  REPORT_REQUEST_ANNOTATION,
   removalDelayMsOf,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
@@ -52,7 +53,9 @@ export class NodeReporter implements Task {
         // The object is deleted with the controllers' Pods, which says nothing about the option.
         if (kind === 'deleted') return
         this.#setEnabled(object.metadata.annotations?.[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
-        if (this.#watch !== undefined) this.#watch.delayMs = removalDelayMsOf(object)
+        if (this.#watch === undefined) return
+        this.#watch.delayMs = removalDelayMsOf(object)
+        this.#watch.answer(object.metadata.annotations?.[REPORT_REQUEST_ANNOTATION] ?? '')
       }),
     )
   }

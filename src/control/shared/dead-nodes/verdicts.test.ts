@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Report, reportOf } from './report.ts'
+import { type Finding, formatReport, type Report, reportOf } from './report.ts'
 import { judgeNodes } from './verdicts.ts'
 
 const NOW = 1_000_000
+const isFresh = ({ timeMs }: Finding) => timeMs === NOW
 
 /** `count` speakers that reported these nodes `ageMs` ago. */
 function reporting(count: number, nodes: readonly string[] = [], ageMs = 0): Report[] {
-  return Array.from({ length: count }, () => new Map(nodes.map(node => [node, NOW - ageMs])))
+  return Array.from({ length: count }, () => new Map(nodes.map(node => [node, { timeMs: NOW - ageMs }])))
 }
 
 const CASES: readonly [name: string, reports: Report[][], codes: Record<string, string>][] = [
@@ -24,24 +25,22 @@ const CASES: readonly [name: string, reports: Report[][], codes: Record<string, 
   ],
   ['two of six nodes', [reporting(4, ['a', 'b']), reporting(2)], { a: 'nodeUnreachable', b: 'nodeUnreachable' }],
   ['two of five nodes', [reporting(3, ['a', 'b']), reporting(2)], { a: 'tooManyNodes', b: 'tooManyNodes' }],
-  ['reports of 3 s ago', [reporting(2, ['a'], 3000), reporting(1)], { a: 'nodeUnreachable' }],
-  ['older reports', [reporting(2, ['a'], 3001), reporting(1)], { a: 'staleReports' }],
+  ['old reports', [reporting(2, ['a'], 4000), reporting(1)], { a: 'staleReports' }],
   ['one report is old', [reporting(1, ['a']), reporting(1, ['a'], 4000), reporting(1)], { a: 'staleReports' }],
-  ['reports from the future', [reporting(2, ['a'], -3001), reporting(1)], { a: 'staleReports' }],
 ]
 
 for (const [name, reports, codes] of CASES)
   test(`verdicts: ${name}`, () => {
-    const verdicts = [...judgeNodes(reports.flat(), NOW)]
+    const verdicts = [...judgeNodes(reports.flat(), isFresh)]
     assert.deepEqual(Object.fromEntries(verdicts.map(([node, { code }]) => [node, code])), codes)
   })
 
-test('a node whose reports wait for their renewal counts towards the limit', () => {
+test('a node whose reports wait for their confirmation counts towards the limit', () => {
   const report = new Map([
-    ['earlier', NOW - 4000],
-    ['later', NOW],
+    ['earlier', { timeMs: NOW - 4000 }],
+    ['later', { timeMs: NOW }],
   ])
-  assert.deepEqual(judgeNodes([report, report, report, ...reporting(2)], NOW).get('later'), {
+  assert.deepEqual(judgeNodes([report, report, report, ...reporting(2)], isFresh).get('later'), {
     code: 'tooManyNodes',
     message:
       '3 of 5 speakers get no heartbeat and no answer from node later, but 2 nodes are unreachable and the limit is 1',
@@ -53,5 +52,14 @@ test('an invalid annotation reports nothing', () => {
     ...reportOf({ metadata: { name: 'speaker-a', annotations: { 'metallb.io/unreachable-nodes': text } } }),
   ]
   for (const text of ['', '{', 'null', '7', '"ab"', '{"b":"now"}']) assert.deepEqual(read(text), [], text)
-  assert.deepEqual(read('{"b":7}'), [['b', 7]])
+  assert.deepEqual(read('{"b":7}'), [['b', { timeMs: 7 }]])
+  assert.deepEqual(read('{"b":7,"_requests":null}'), [['b', { timeMs: 7 }]])
+})
+
+test('a controller of 0.6.0, which reads the entries that are numbers, finds each node with its time', () => {
+  const entries = Object.entries(JSON.parse(formatReport(new Map([['b', { timeMs: 7, request: 'r' }]]))!))
+  assert.deepEqual(
+    entries.filter(([, value]) => typeof value === 'number'),
+    [['b', 7]],
+  )
 })

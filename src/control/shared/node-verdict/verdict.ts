@@ -37,11 +37,13 @@ export interface Evidence {
 /** Whether the node is known not to serve. */
 export const hasFailed = ({ code }: NodeVerdict): boolean => code !== 'serving' && code !== 'unproven'
 
+/** The longest time that a probe takes to come to this verdict. */
+export const probeMsOf = ({ code }: NodeVerdict): number => (code === 'hung' ? RESPONSE_MS : CONNECT_MS)
+
 /** How much longer a node with this verdict must stay silent before a pause of `pauseMs` is ruled out. */
-export function msUntilPauseIsRuledOut({ code }: NodeVerdict, pauseMs: number): number {
-  if (code === 'stopped') return 0 // the ports of a paused node do not close
-  const probeMs = code === 'hung' ? RESPONSE_MS : CONNECT_MS
-  return pauseMs + ANSWER_MS - probeMs
+export function msUntilPauseIsRuledOut(verdict: NodeVerdict, pauseMs: number): number {
+  if (verdict.code === 'stopped') return 0 // the ports of a paused node do not close
+  return pauseMs + ANSWER_MS - probeMsOf(verdict)
 }
 
 export function openPorts(result: ProbeResult): Program[] {
