@@ -35,7 +35,7 @@ export function webhookTasks(
     http2: flags['webhook-http2'],
     handlers: webhookHandlers({ kube, namespace, parse, log, used, poolUsers: poolUsersOf(platform) }),
   })
-  const serving = new ServingPair({ certificates: x509Certificates, metrics, use: pair => server.use(pair) })
+  const serving = new ServingPair({ certificates: x509Certificates, metrics, clock, use: pair => server.use(pair) })
   const first = [server, lateRequests(platform, server), mountedFiles(platform, serving)]
   if (flags['disable-cert-rotation']) return first
   log.info({ op: 'startup', action: 'setting up cert rotation' })

@@ -57,6 +57,7 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
   const serving = new ServingPair({
     certificates: x509Certificates,
     metrics: new FakeMetrics(),
+    clock,
     use: pair => void served.push(pair),
   })
   const rotation = new CertificateRotation({
@@ -75,7 +76,7 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
     },
   })
   rotation.start()
-  return { rotation, clock, log, served }
+  return { rotation, clock, log, served, serving }
 }
 
 async function until(what: string, holds: () => boolean, clock?: FakeClock): Promise<void> {
@@ -143,6 +144,24 @@ test('a certificate is renewed 90 days before it expires, with the same CA', asy
   assert.equal(held(kube).authority.cert, before.authority.cert)
   await rotation.stop()
 })
+
+for (const days of [-1, 400])
+  test(`after a step of the clock by ${days} days, a readiness probe has the certificate renewed`, async () => {
+    const kube = cluster()
+    const { rotation, clock, served, serving } = replica(kube)
+    await until('ready', () => rotation.ready() === true)
+    const first = held(kube)
+    serving.offer('files', first.serving)
+    clock.jump(days * DAY_MS)
+    assert.match(String(rotation.ready()), /it (is valid only from|was valid until)/)
+    await until('ready again', () => rotation.ready() === true)
+    assert.deepEqual(served, [first.serving, held(kube).serving])
+    assert.ok(
+      held(kube).authority.cert.includes(first.authority.cert),
+      'the certificate of other replicas stays trusted',
+    )
+    await rotation.stop()
+  })
 
 test('an old CA stays trusted together with the new one', async () => {
   const kube = cluster()
@@ -267,7 +286,12 @@ test('a missing Secret is created, and readiness reports missing permissions', a
 test('the newer key pair of Secret and files is served, or that of the Secret if both are equal', async () => {
   const served: KeyPair[] = []
   const certificates = x509Certificates
-  const serving = new ServingPair({ certificates, metrics: new FakeMetrics(), use: pair => void served.push(pair) })
+  const serving = new ServingPair({
+    certificates,
+    metrics: new FakeMetrics(),
+    clock: new FakeClock(),
+    use: pair => void served.push(pair),
+  })
   const authority = await certificates.createAuthority(0)
   const [older, newer, same] = await Promise.all([0, DAY_MS, DAY_MS].map(at => certificates.issue(authority, HOST, at)))
   serving.offer('files', newer!)

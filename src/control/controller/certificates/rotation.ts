@@ -18,6 +18,7 @@ import { Subscriptions } from '../../../core/collections/listeners.ts'
 import { type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../../../core/kubernetes/object.ts'
 import { formatReason } from '../../../core/reasons/reason.ts'
 import {
+  type CertificateProblem,
   type Certificates,
   type Clock,
   type Informer,
@@ -111,11 +112,13 @@ export class CertificateRotation implements Task {
     const pending = this.#pending(caBundle).map(({ type, ref }) => `${type.kind} ${ref.name}`)
     if (pending.length > 0) return `the caBundle is not injected yet into ${pending.join(', ')}`
     const { refused, accepted } = this.#verdicts(served.cert, caBundle)
-    return accepted || `API servers refuse the certificate: ${refused.join(', ')}`
+    // No timer notices that the wall clock has been set.
+    if (refused.some(({ code }) => code === 'notYetValid' || code === 'expired')) this.#queue.add(KEY)
+    return accepted || `API servers refuse the certificate: ${textOf(refused)}`
   }
 
   /** Whether API servers accept the certificate for one of the names that they call, and why not for the others. */
-  #verdicts(cert: string, caBundle: string): { accepted: boolean; refused: string[] } {
+  #verdicts(cert: string, caBundle: string): { accepted: boolean; refused: CertificateProblem[] } {
     const { certificates, clock, host, namespace, sources } = this.#options
     const configuration = sources.webhooks.get({ name: WEBHOOK_CONFIGURATION }) ?? {}
     const called = calledNames(configuration, sources.crds.get({ name: CONVERTED_CRD }) ?? {}, namespace)
@@ -124,7 +127,7 @@ export class CertificateRotation implements Task {
     const inputs = [cert, caBundle, ...names, Math.floor(nowMs / ACCEPTED_MS)].join(' ')
     if (inputs === this.#accepted) return { accepted: true, refused: [] }
     const caller = { caBundle: decodeBase64Text(caBundle) ?? '', nowMs }
-    const refused = names.flatMap(name => certificates.refusal(cert, { ...caller, name })?.message ?? [])
+    const refused = names.flatMap(name => certificates.refusal(cert, { ...caller, name }) ?? [])
     if (refused.length === 0) this.#accepted = inputs
     return { accepted: refused.length < names.length, refused }
   }
@@ -132,7 +135,7 @@ export class CertificateRotation implements Task {
   /** Without this Pod, working webhooks would fail too, so it stays ready. But the problem is logged. */
   #logRefusals(caBundle: string): void {
     const { served } = this.#options.serving
-    const error = served === undefined ? '' : this.#verdicts(served.cert, caBundle).refused.join(', ')
+    const error = served === undefined ? '' : textOf(this.#verdicts(served.cert, caBundle).refused)
     if (error === '') this.#log.recovered({ op: 'certificate' }, 'the certificate is in order again')
     else this.#log.error({ op: 'certificate', error, msg: 'API servers refuse the certificate' })
   }
@@ -195,7 +198,7 @@ export class CertificateRotation implements Task {
     return kube.patch(secrets, this.#secretRef, { type: 'merge', body, fieldManager: FIELD_MANAGER })
   }
 
-  /** The values of the Secret in base64. A CA that is still valid stays trusted during a renewal. */
+  /** The values of the Secret in base64. A CA that may be valid for API servers stays trusted during a renewal. */
   async #newData({ authority: old }: HeldKeys, { renew, reasons }: Decision): Promise<Record<string, string>> {
     const { clock, certificates, host } = this.#options
     const nowMs = clock.now()
@@ -204,7 +207,7 @@ export class CertificateRotation implements Task {
     const fault = decideRenewal({ authority, serving }, host, nowMs, certificates).reasons[0]
     // Otherwise it would be renewed again and again.
     if (fault !== undefined) throw new Error(`the authority in ca.crt cannot issue one: ${fault.message}`)
-    const stillTrusted = reasons.every(({ code }) => code === 'expires')
+    const stillTrusted = reasons.every(({ code }) => code === 'expires' || code === 'notYetValid')
     const trusted =
       renew === 'everything' && stillTrusted ? authority.cert + certificates.first(old.cert) : authority.cert
     const texts = { 'ca.crt': trusted, 'ca.key': authority.key, 'tls.crt': serving.cert, 'tls.key': serving.key }
@@ -231,4 +234,8 @@ export class CertificateRotation implements Task {
       object && body ? [{ type: type as ResourceType, ref: { name: object.metadata.name }, body }] : [],
     )
   }
+}
+
+function textOf(problems: readonly CertificateProblem[]): string {
+  return problems.map(({ message }) => message).join(', ')
 }

@@ -1,5 +1,12 @@
 /** Chooses the served key pair from those in the Secret and in the mounted files. */
-import { type Certificates, CONTROLLER_METRICS, type Gauge, type KeyPair, type Metrics } from '../../../ports/index.ts'
+import {
+  type Certificates,
+  type Clock,
+  CONTROLLER_METRICS,
+  type Gauge,
+  type KeyPair,
+  type Metrics,
+} from '../../../ports/index.ts'
 
 /** Where the pair comes from. If both are equally new, the Secret's is served, because the files are copies of it. */
 export type Source = 'secret' | 'files'
@@ -8,6 +15,7 @@ const SOURCES: readonly Source[] = ['secret', 'files']
 export interface ServingPairOptions {
   readonly certificates: Certificates
   readonly metrics: Metrics
+  readonly clock: Clock
   /** Called with each new pair to serve. */
   readonly use: (pair: KeyPair) => void
 }
@@ -33,7 +41,11 @@ export class ServingPair {
     if (facts === undefined) return
     this.#offers.set(source, { pair, ...facts })
     const offers = SOURCES.map(name => this.#offers.get(name)).filter(offer => offer !== undefined)
-    const newest = offers.reduce((best, other) => (other.notBeforeMs > best.notBeforeMs ? other : best))
+    // After the clock was set back, the pair that seems newer is the one that has been replaced.
+    const begun = offers.filter(({ notBeforeMs }) => notBeforeMs <= this.#options.clock.now())
+    const newest = (begun.length > 0 ? begun : offers).reduce((best, other) =>
+      other.notBeforeMs > best.notBeforeMs ? other : best,
+    )
     this.#expiry.set(Math.floor(newest.notAfterMs / 1000))
     if (newest.pair.cert === this.#served?.cert && newest.pair.key === this.#served.key) return
     this.#served = newest.pair
