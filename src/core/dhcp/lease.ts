@@ -1,4 +1,4 @@
-/** A DHCP lease of a Service, as the cluster stores it. All times are milliseconds since 1970. */
+/** A DHCP lease of a Service, as the cluster stores it. Stored times are milliseconds since 1970. */
 import type { KnownLease } from '../allocator/index.ts'
 import { type Address, formatAddress, type Mac } from '../ip/index.ts'
 import { formatTimestamp } from '../kubernetes/timestamp.ts'

@@ -1,4 +1,4 @@
-/** The states, events and effects of a DHCP client: RFC 2131 figure 5. Times are milliseconds since 1970. */
+/** The states, events and effects of a DHCP client: RFC 2131 figure 5. Times are monotonic milliseconds. */
 import type { Binding, LeaseProblem } from '../../core/dhcp/index.ts'
 import type { Address, Mac } from '../../core/ip/index.ts'
 import type { Random } from '../../ports/index.ts'

@@ -9,7 +9,7 @@ const MAX_LEASE_SECONDS = 7 * 86_400
 /** T1 is up to this share earlier, so that leases that began together drift apart: RFC 2131 section 4.4.5. */
 const T1_JITTER = 0.1
 
-/** The field `secs` has 16 bits, and the clock may be set back. */
+/** The field `secs` has 16 bits. */
 export function secsSince(startedAt: number, now: number): number {
   return Math.max(0, Math.min(0xffff, Math.floor((now - startedAt) / 1000)))
 }

@@ -7,6 +7,7 @@ import { DhcpClients } from '../../control/speaker/dhcp/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { type Address, formatAddress, type Mac } from '../../core/ip/index.ts'
 import {
+  type Clock,
   type InterfaceAddress,
   type KubeApi,
   type Link,
@@ -89,6 +90,8 @@ export class DhcpSetup {
   readonly ownAddresses: InterfaceAddress[] = []
   /** How long the limit of ARP frames holds each probe back. */
   probeDelayMs = 0
+  /** By node, or for `controller`: how far its wall clock is ahead. */
+  readonly clockOffsetsMs = new Map<string, number>()
   #pools: readonly Pool[]
   #controller: { readonly allocation: ServiceController; readonly leases: LeaseController } | undefined
 
@@ -99,7 +102,8 @@ export class DhcpSetup {
   }
 
   startController(): void {
-    const { kube, clock, recorder, metrics } = this
+    const { kube, recorder, metrics } = this
+    const clock = this.#clockOf('controller')
     const common = { services: kube.informer(services), clock, recorder, metrics, log: silent }
     const allocation = new ServiceController({ ...common, api: kube, lbClass: '' })
     const cache = kube.informer(dhcpLeases)
@@ -146,7 +150,7 @@ export class DhcpSetup {
       probes: { sendProbe: () => sleep(this.clock, this.probeDelayMs).then(() => false) },
       pools: () => this.#pools,
       onLeasedChange: () => {},
-      clock: this.clock,
+      clock: this.#clockOf(node),
       random: new FakeRandom(this.speakers.size + 1),
       metrics: this.metrics,
       log: silent,
@@ -158,6 +162,14 @@ export class DhcpSetup {
   async stopSpeaker(node: string): Promise<void> {
     await this.speakers.get(node)?.stop()
     this.speakers.delete(node)
+  }
+
+  #clockOf(machine: string): Clock {
+    return {
+      now: () => this.clock.now() + (this.clockOffsetsMs.get(machine) ?? 0),
+      monotonic: () => this.clock.monotonic(),
+      after: (ms, callback) => this.clock.after(ms, callback),
+    }
   }
 
   #linkToServer(node: string): Link {

@@ -121,6 +121,55 @@ test('without speakers the controller withdraws an expired address, and deletes 
   assert.deepEqual(setup.leases, [])
 })
 
+const DAY_MS = 86_400_000
+
+for (const machines of [['n1'], ['n2'], ['controller'], ['n1', 'n2', 'controller']])
+  for (const days of [1, -1]) {
+    const step = ({ clockOffsetsMs }: DhcpSetup) => machines.map(name => clockOffsetsMs.set(name, days * DAY_MS))
+
+    test(`an address stays while the clocks of ${machines} are set by ${days} day`, async () => {
+      const setup = await withWeb()
+      step(setup)
+      setup.server.isUp = false
+      for (let second = 0; second < 1500; second += 5) {
+        if (second === 100) setup.server.isUp = true
+        await setup.run(5)
+        assert.deepEqual([setup.addresses, announcers(setup, TOP)], [{ 'shop/web': TOP }, ['n1', 'n2']])
+      }
+      assert.deepEqual(reasons(setup), ['Normal WaitingForLease', 'Normal IPAllocated'])
+      assert.ok(setup.sent.filter(({ type }) => type === 'request').length <= 9)
+    })
+
+    test(`a lease ends in time if the clocks of ${machines} are set by ${days} day`, async () => {
+      const setup = await withWeb()
+      step(setup)
+      setup.server.isUp = false
+      await setup.run(597)
+      assert.deepEqual(setup.addresses, { 'shop/web': TOP })
+      await setup.run(2)
+      assert.deepEqual([setup.addresses, announcers(setup, TOP)], [{ 'shop/web': '' }, []])
+    })
+
+    test(`an address stays if all restart, and the clocks of ${machines} are off by ${days} day`, async () => {
+      const setup = await withWeb()
+      await Promise.all([setup.stopController(), setup.stopSpeaker('n1'), setup.stopSpeaker('n2')])
+      step(setup)
+      setup.startController()
+      for (const node of ['n1', 'n2']) setup.startSpeaker(node)
+      await setup.run(1)
+      assert.deepEqual(announcers(setup, TOP), ['n1', 'n2'])
+      await setup.run(1500)
+      assert.deepEqual(reasons(setup), ['Normal WaitingForLease', 'Normal IPAllocated'])
+    })
+  }
+
+test('after a step of the clock, as when a machine resumes, the lease is renewed within a minute', async () => {
+  const setup = await withWeb()
+  setup.clock.jump(DAY_MS)
+  await setup.run(60)
+  assert.ok(Date.parse(setup.leases[0]!.status!.expiresAt!) > setup.clock.now())
+})
+
 test('a server with a wider range is asked for an address of the pool', async () => {
   const setup = new DhcpSetup([dhcpPool({}, ['192.0.2.20/32'])])
   setup.put('shop/web')

@@ -2,7 +2,14 @@
 import { type DHCPLeaseResource, parseDhcpLease, type ServiceResource } from '../../../api/index.ts'
 import type { Allocator, KnownLease } from '../../../core/allocator/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
-import { type DhcpLease, knownLeaseOf, leaseChanges } from '../../../core/dhcp/index.ts'
+import {
+  type Binding,
+  type DhcpLease,
+  isSameRenewal,
+  knownLeaseOf,
+  leaseChanges,
+  withRenewalAt,
+} from '../../../core/dhcp/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import { refOf } from '../../../core/kubernetes/object.ts'
@@ -30,12 +37,9 @@ export interface LeaseControllerOptions extends LeaseReporterOptions, LeaseWrite
 
 /** Changes within this time are handled together, because each pass reads all leases. */
 const BATCH_MS = 25
-/**
- * Speakers report an expiry and confirm a release. Without them the controller goes on after this time. It also counts
- * from the start of leadership: after an outage of the API server, speakers first have to store their renewals.
- */
+/** Speakers report an expiry and confirm a release. Without them the controller goes on after this time. */
 const GRACE_MS = 30_000
-/** The times of leases are those of the wall clock. That may be set, so it is read again after this time. */
+/** Warnings about overdue leases are repeated, also if nothing changes. */
 const MAX_SLEEP_MS = 60_000
 
 export class LeaseController {
@@ -43,8 +47,9 @@ export class LeaseController {
   readonly #reporter: LeaseReporter
   readonly #writer: LeaseWriter
   readonly #alarm: Alarm
-  readonly #startedAt: number
   readonly #leases = new Map<string, DhcpLease>()
+  /** By lease: its binding in monotonic time, counted from when this process first saw it. */
+  readonly #bindings = new Map<string, Binding>()
   /** By lease: when this process first saw that it is to be released. */
   readonly #releasingSince = new Map<string, number>()
   /** Services whose lease has changed, and on which the allocator has not decided since. */
@@ -56,7 +61,6 @@ export class LeaseController {
 
   constructor(options: LeaseControllerOptions) {
     this.#options = options
-    this.#startedAt = options.clock.now()
     this.#reporter = new LeaseReporter(options)
     this.#writer = new LeaseWriter(options)
     this.#alarm = new Alarm(options.clock, () => this.#pass())
@@ -86,8 +90,11 @@ export class LeaseController {
     const before = this.#leases.get(lease.name)
     if (kind === 'deleted') this.#leases.delete(lease.name)
     else this.#leases.set(lease.name, lease)
+    if (kind === 'deleted' || lease.binding === undefined) this.#bindings.delete(lease.name)
+    else if (!isSameRenewal(before?.binding, lease.binding))
+      this.#bindings.set(lease.name, withRenewalAt(lease.binding, this.#options.clock.monotonic()))
     if (kind === 'deleted' || !lease.release) this.#releasingSince.delete(lease.name)
-    else if (!before?.release) this.#releasingSince.set(lease.name, this.#options.clock.now())
+    else if (!before?.release) this.#releasingSince.set(lease.name, this.#options.clock.monotonic())
     if (before?.binding !== undefined && lease.binding === undefined && lease.problem !== undefined)
       this.#reporter.lost(lease, lease.problem.message, this.#usersOf(before))
     this.#writer.seen(lease.name)
@@ -134,22 +141,24 @@ export class LeaseController {
       isUndecided: service => this.#undecided.has(service),
       isUsable: ({ name }) => told.get(name)?.address !== undefined,
     })
-    const now = clock.now()
+    const now = clock.monotonic()
     for (const [name, since] of this.#releasingSince) if (now >= since + GRACE_MS) changes.set(name, { kind: 'delete' })
     this.#writer.setChanges(changes)
-    const reportAt = this.#reporter.report(this.#leases.values(), allocator.pools, lease => this.#usersOf(lease))
+    const reportAt = this.#reporter.report(this.#leases.values(), this.#bindings, allocator.pools, lease =>
+      this.#usersOf(lease),
+    )
     this.#sleepUntil(reportAt)
   }
 
   #sleepUntil(reportAt: number): void {
     const { clock } = this.#options
     if (this.#isPassDue || this.#leases.size === 0) return
-    const now = clock.now()
+    const now = clock.monotonic()
     const lapses = [...this.#leases.values()].map(lease => this.#lapseOf(lease))
     const deletions = [...this.#releasingSince.values()].map(since => since + GRACE_MS)
     const future = [reportAt, ...lapses, ...deletions].filter(time => time > now)
     const next = future.reduce((a, b) => Math.min(a, b), now + MAX_SLEEP_MS)
-    this.#alarm.set(clock.monotonic() + next - now)
+    this.#alarm.set(next)
   }
 
   /** Passes changed leases to the allocator, and has it decide again on the Services that they concern. */
@@ -172,7 +181,7 @@ export class LeaseController {
     const known = knownLeaseOf(lease)
     const { service, address } = known
     if (address === undefined) return known
-    if (this.#options.clock.now() >= this.#lapseOf(lease))
+    if (this.#options.clock.monotonic() >= this.#lapseOf(lease))
       return {
         service,
         problem: `the lease of ${formatAddress(address)} has expired, and no speaker renews it`,
@@ -180,8 +189,8 @@ export class LeaseController {
     return this.#isStillHeld(lease, address) ? { service } : known
   }
 
-  #lapseOf({ binding }: DhcpLease): number {
-    return Math.max(binding?.expiresAt ?? Number.POSITIVE_INFINITY, this.#startedAt) + GRACE_MS
+  #lapseOf({ name }: DhcpLease): number {
+    return (this.#bindings.get(name)?.expiresAt ?? Number.POSITIVE_INFINITY) + GRACE_MS
   }
 
   /** Whether the address is new in this lease, and a Service that had it by an earlier lease has yet to give it up. */

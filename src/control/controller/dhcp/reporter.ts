@@ -1,7 +1,7 @@
 /** Events, log lines and metrics about DHCP leases. */
 import { type ServiceResource, services } from '../../../api/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
-import { type DhcpLease, overdueAt, overdueText } from '../../../core/dhcp/index.ts'
+import { type Binding, type DhcpLease, overdueAt, overdueText } from '../../../core/dhcp/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import {
   type Clock,
@@ -44,7 +44,7 @@ export class LeaseReporter {
     this.#count = metrics.gauge(DHCP_LEASE_METRICS.leases)
     this.#nextExpiry = metrics.gauge(DHCP_LEASE_METRICS.nextExpiry)
     this.#lost = metrics.counter(DHCP_LEASE_METRICS.lost)
-    this.#quietUntil = clock.now() + QUIET_MS
+    this.#quietUntil = clock.monotonic() + QUIET_MS
   }
 
   lost(lease: DhcpLease, message: string, users: readonly ServiceResource[]): void {
@@ -52,17 +52,24 @@ export class LeaseReporter {
     this.#tell(lease, users, 'Warning', 'DHCPLeaseLost', message)
   }
 
-  /** Reports the state of all leases. Returns when the next one becomes overdue. */
-  report(all: Iterable<DhcpLease>, pools: readonly Pool[], usersOf: (lease: DhcpLease) => ServiceResource[]): number {
-    const now = this.#options.clock.now()
+  /** Reports the state of all leases. Returns when the next one becomes overdue. `bindings` have monotonic times. */
+  report(
+    all: Iterable<DhcpLease>,
+    bindings: ReadonlyMap<string, Binding>,
+    pools: readonly Pool[],
+    usersOf: (lease: DhcpLease) => ServiceResource[],
+  ): number {
+    const now = this.#options.clock.monotonic()
     const leases = [...all].filter(({ release }) => !release)
     const before = this.#warned
     let next = Number.POSITIVE_INFINITY
     this.#warned = new Map()
     for (const lease of leases) {
-      const { name, binding } = lease
+      const { name, binding, problem } = lease
       if (binding === undefined) continue
-      const warnAt = Math.max(overdueAt(binding), this.#quietUntil)
+      // A speaker may have followed the lease for longer than this process has.
+      const overdueMs = problem?.reason === 'NotRenewed' ? now : overdueAt(bindings.get(name)!)
+      const warnAt = Math.max(overdueMs, this.#quietUntil)
       if (now >= warnAt) {
         const last = before.get(name)
         const isDue = last === undefined || now - last >= REPEAT_MS

@@ -1,7 +1,11 @@
-/** Runs the DHCP client of one lease on this node, and compares what it learns with what is stored. */
+/**
+ * Runs the DHCP client of one lease on this node, and compares what it learns with what is stored. All times but those
+ * in `lease` and `statusToWrite` are monotonic.
+ */
 import {
   type Binding,
   type DhcpLease,
+  isSameRenewal,
   type LeaseProblem,
   type LeaseStatus,
   offerObjection,
@@ -11,6 +15,7 @@ import {
   standbyDelayMs,
   suggestedAddress,
   takeoverDelayMs,
+  withRenewalAt,
 } from '../../../core/dhcp/index.ts'
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Clock, Logger, Random } from '../../../ports/index.ts'
@@ -41,8 +46,10 @@ export interface ClientOptions {
   changed(client: LeaseClient): void
 }
 
-/** The lease's times are those of the wall clock. That may be set, so it is read again after this time. */
+/** A step of the wall clock is noticed after this time. */
 const MAX_SLEEP_MS = 60_000
+/** A smaller step does not matter to a lease. */
+const MIN_STEP_MS = 10_000
 
 export class LeaseClient {
   readonly #options: ClientOptions
@@ -50,6 +57,10 @@ export class LeaseClient {
   /** This node's place among those that stand by for a renewal. */
   readonly #share: number
   #lease: DhcpLease
+  /** The binding of the stored lease, in this process's time. */
+  #stored: Binding | undefined
+  /** The wall clock minus the monotonic one, when the last step was noticed. */
+  #wallOffsetMs: number
   /** When the stored lease changed last. */
   #storedAt: number
   #state: State = IDLE
@@ -64,7 +75,11 @@ export class LeaseClient {
   constructor(lease: DhcpLease, options: ClientOptions) {
     this.#options = options
     this.#lease = lease
-    this.#storedAt = options.clock.now()
+    this.#storedAt = options.clock.monotonic()
+    this.#wallOffsetMs = wallOffsetMsOf(options.clock)
+    // Only the wall clock can tell the age of a binding from before this process. If it errs, the next renewal mends it.
+    const { binding } = lease
+    this.#stored = binding && withRenewalAt(binding, Math.min(this.#storedAt, binding.renewedAt - this.#wallOffsetMs))
     this.#share = options.random.next()
     this.#alarm = new Alarm(options.clock, () => this.sync())
   }
@@ -76,7 +91,7 @@ export class LeaseClient {
   /** The address, while this node knows that it is leased. */
   get validAddress(): Address | undefined {
     const binding = this.#binding
-    return binding !== undefined && this.#options.clock.now() < binding.expiresAt ? binding.address : undefined
+    return binding !== undefined && this.#options.clock.monotonic() < binding.expiresAt ? binding.address : undefined
   }
 
   /** The address that the server has on record for this client, as far as this node knows. */
@@ -87,11 +102,17 @@ export class LeaseClient {
   /** This node's own binding comes first, because the DHCPLease shows a renewal only after it was written. */
   get #binding(): Binding | undefined {
     if (this.#lease.release || this.#lost !== undefined) return undefined
-    return this.#ownBinding ?? this.#lease.binding
+    return this.#ownBinding ?? this.#stored
   }
 
   get #ownBinding(): Binding | undefined {
     return this.#state.at === 'bound' || this.#state.at === 'renewing' ? this.#state.binding : undefined
+  }
+
+  /** This node's own binding, if it is from a renewal that is not stored yet. */
+  get #unstored(): Binding | undefined {
+    const own = this.#ownBinding
+    return own && own.renewedAt > (this.#stored?.renewedAt ?? Number.NEGATIVE_INFINITY) ? own : undefined
   }
 
   get #segment(): Segment | undefined {
@@ -110,12 +131,17 @@ export class LeaseClient {
     const own = this.#ownBinding
     if (release) return this.#release === 'sent' && stored !== undefined ? { node } : undefined
     if (this.#lost !== undefined) return { node, previous: this.#lost.binding.address, problem: this.#lost.problem }
-    if (own !== undefined && own.renewedAt > (stored?.renewedAt ?? 0)) return { node, binding: own }
-    if (own !== undefined && problem === undefined && clock.now() >= overdueAt(own))
-      return { node: this.#lease.node, binding: own, problem: { reason: 'NotRenewed', message: overdueText(own) } }
+    if (own !== undefined && own === this.#unstored)
+      return { node, binding: withRenewalAt(own, own.renewedAt + wallOffsetMsOf(clock)) }
+    if (own !== undefined && stored !== undefined && problem === undefined && clock.monotonic() >= overdueAt(own))
+      return {
+        node: this.#lease.node,
+        binding: stored,
+        problem: { reason: 'NotRenewed', message: overdueText(stored) },
+      }
     if (stored !== undefined || this.#segment === undefined) return undefined
     // Only the node in the status requests an address. Two at once could get different ones for the same client.
-    if (this.#lease.node !== node) return clock.now() >= this.#turnAt ? { node, previous, problem } : undefined
+    if (this.#lease.node !== node) return clock.monotonic() >= this.#turnAt ? { node, previous, problem } : undefined
     const isNew = this.#problem !== undefined && this.#problem.reason !== problem?.reason
     return isNew ? { node, previous, problem: this.#problem } : undefined
   }
@@ -124,16 +150,30 @@ export class LeaseClient {
   update(lease: DhcpLease): void {
     // Whoever stored the loss had the last word, whatever this node knows.
     if (this.#lease.binding !== undefined && lease.binding === undefined) this.#forget()
+    if (!isSameRenewal(this.#lease.binding, lease.binding))
+      this.#stored = lease.binding && withRenewalAt(lease.binding, this.#renewalTimeOf(lease))
     this.#lease = lease
-    this.#storedAt = this.#options.clock.now()
+    this.#storedAt = this.#options.clock.monotonic()
     this.sync()
+  }
+
+  /**
+   * A renewal is stored at once, unless the API server is unreachable. Then this node has renewed by itself too, and
+   * knows better when that was.
+   */
+  #renewalTimeOf({ node, binding }: DhcpLease): number {
+    const own = this.#unstored
+    const isCurrent = this.#state.at === 'bound' || node === this.#options.node
+    const isKnown = own !== undefined && isCurrent && own.address.value === binding?.address.value
+    return isKnown ? own.renewedAt : this.#options.clock.monotonic()
   }
 
   /** Does what is due. */
   sync(): void {
     if (this.#lease.release) this.#releaseInTurn()
     else this.#followStored()
-    const now = this.#options.clock.now()
+    this.#renewAfterClockStep()
+    const now = this.#options.clock.monotonic()
     // An answer may have arrived while this process did not run.
     if (now >= this.#timeoutAt) this.#segment?.read()
     if (now >= this.#timeoutAt) this.#step({ kind: 'timeout' })
@@ -179,8 +219,20 @@ export class LeaseClient {
     this.#problem = undefined
   }
 
+  /**
+   * The monotonic clock stands still while a machine is suspended, so the lease may be older than it seems. The renewal
+   * also stores times that fit the new clock.
+   */
+  #renewAfterClockStep(): void {
+    const offsetMs = wallOffsetMsOf(this.#options.clock)
+    if (Math.abs(offsetMs - this.#wallOffsetMs) < MIN_STEP_MS) return
+    this.#wallOffsetMs = offsetMs
+    if (this.#state.at === 'bound' && !this.#lease.release) this.#step({ kind: 'timeout' })
+  }
+
   #followStored(): void {
-    const { binding: stored, node } = this.#lease
+    const { node } = this.#lease
+    const stored = this.#stored
     if (stored === undefined) {
       if (node !== this.#options.node) this.#forget()
       else if (this.#state.at === 'idle') this.#step({ kind: 'start' })
@@ -193,11 +245,11 @@ export class LeaseClient {
   }
 
   #releaseInTurn(): void {
-    const { binding } = this.#lease
+    const binding = this.#stored
     if (this.#release !== undefined || binding === undefined) return
     // A renewal that reaches the server after another node's release would begin the lease again.
-    const hasRenewed = this.#state.at === 'renewing' || (this.#ownBinding?.renewedAt ?? 0) > binding.renewedAt
-    if (this.#segment === undefined || (!hasRenewed && this.#options.clock.now() < this.#turnAt)) return
+    const hasRenewed = this.#state.at === 'renewing' || this.#unstored !== undefined
+    if (this.#segment === undefined || (!hasRenewed && this.#options.clock.monotonic() < this.#turnAt)) return
     this.#step({ kind: 'adopt', binding })
     this.#step({ kind: 'release' })
     this.#release = hasRenewed ? 'needed' : 'spare'
@@ -214,12 +266,12 @@ export class LeaseClient {
 
   #settle(): void {
     const { clock, changed } = this.#options
-    const now = clock.now()
+    const now = clock.monotonic()
     const waitsForTurn = this.#lease.release || this.#lease.binding === undefined
     const deadlines = this.#binding === undefined ? [] : [overdueAt(this.#binding), this.#binding.expiresAt]
     const future = [...deadlines, ...(waitsForTurn ? [this.#turnAt] : [])].filter(time => time > now)
     const sleepMs = Math.min(this.#timeoutAt, ...future) - now
-    this.#alarm.set(Number.isFinite(sleepMs) ? clock.monotonic() + Math.min(sleepMs, MAX_SLEEP_MS) : undefined)
+    this.#alarm.set(Number.isFinite(sleepMs) ? now + Math.min(sleepMs, MAX_SLEEP_MS) : undefined)
     changed(this)
   }
 
@@ -237,7 +289,7 @@ export class LeaseClient {
     const { clock, random, surroundingsOf } = this.#options
     const lease = this.#lease
     return {
-      now: clock.now(),
+      now: clock.monotonic(),
       random,
       client: { clientId: lease.clientId, hostName: lease.hostName, mac: lease.mac ?? port.mac },
       objection: address => offerObjection(lease, address, surroundingsOf(lease)),
@@ -285,6 +337,10 @@ export class LeaseClient {
     const { name: lease, service } = this.#lease
     this.#options.log[level]({ event, lease, service, ip: formatAddress(address), server: formatAddress(server), msg })
   }
+}
+
+function wallOffsetMsOf(clock: Clock): number {
+  return clock.now() - clock.monotonic()
 }
 
 function kindOf({ type, server }: Message, state: State): Transmission['kind'] {
