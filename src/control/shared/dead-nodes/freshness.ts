@@ -39,7 +39,7 @@ export class Freshness {
     return this.#isRecent(this.#requests.get(request) ?? Number.NEGATIVE_INFINITY)
   }
 
-  /** Asks the speakers to confirm their reports, unless answers to the last request would still count. @throws KubeError */
+  /** Asks the speakers to confirm their reports, unless the last request is still fresh. @throws KubeError */
   async request(): Promise<void> {
     const { kube, namespace, clock, random } = this.#options
     if (this.#isRecent(this.#sentMs)) return

@@ -290,7 +290,7 @@ for (const [ageMs, notReady] of [
   [3100, []],
   [-3100, []],
 ] as const)
-  test(`a report of 0.6.0 from ${ageMs} ms ago, and one that repeats a request, mark ${notReady.length} Pods`, async () => {
+  test(`a report of 0.6.0 from ${ageMs} ms ago and a confirmed one mark ${notReady.length} Pods`, async () => {
     const setup = new Setup()
     await setup.answer('')
     setup.report('a', ['c'], { request: setup.request })

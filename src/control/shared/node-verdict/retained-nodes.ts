@@ -1,5 +1,5 @@
 /**
- * The cache of Nodes, in which a deletion takes effect only when no EndpointSlice names the Node any more. The Pods of a
+ * The cache of Nodes, in which a deletion takes effect only when no EndpointSlice names the Node. The Pods of a
  * deleted Node stay endpoints for about a minute. Until then, its addresses are needed to find out whether it runs.
  */
 import type { EndpointSliceResource, NodeResource } from '../../../api/index.ts'

@@ -77,7 +77,7 @@ export class LeaseClient {
     this.#lease = lease
     this.#storedAt = options.clock.monotonic()
     this.#wallOffsetMs = wallOffsetMsOf(options.clock)
-    // Only the wall clock can tell the age of a binding from before this process. If it errs, the next renewal mends it.
+    // Only the wall clock can tell the age of a binding from before this process. The next renewal mends an error.
     const { binding } = lease
     this.#stored = binding && withRenewalAt(binding, Math.min(this.#storedAt, binding.renewedAt - this.#wallOffsetMs))
     this.#share = options.random.next()
