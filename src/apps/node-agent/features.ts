@@ -8,7 +8,7 @@ import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
 import { bgpAdvertisements, bgpPeers, endpointSlices, HEADLESS_LABEL, ipAddressPools, nodes } from '../../api/index.ts'
 import { AvoidDeadNodes } from '../../control/node-agent/avoid-dead-nodes/index.ts'
-import type { FeatureName, FeatureOptions } from '../../control/node-agent/index.ts'
+import { type FeatureName, type FeatureOptions, kernelProblem } from '../../control/node-agent/index.ts'
 import { KeepConnections, withoutRules } from '../../control/node-agent/keep-connections/index.ts'
 import { Ping } from '../../control/node-agent/ping/index.ts'
 import { ReturnPathController } from '../../control/node-agent/return-path/index.ts'
@@ -73,8 +73,11 @@ function keepConnections({ flags }: AgentPlatform): AgentFeature {
       const socket = await openLinkSocket(port).catch(error => {
         throw new Fatal({ op: 'startup', error, msg: `cannot open UDP port ${port} (--keep-connections-port)` })
       })
-      if (!canHaveRules(kernel, 'nft_dup_ipv4, nft_dup_ipv6 and nft_reject', options))
-        return { tasks: [withoutRules(socket)] }
+      const refusal = tryRules(kernel, options)
+      if (refusal !== undefined) {
+        const unknown = async () => asJson({ unknown: refusal })
+        return { tasks: [withoutRules(socket)], probeRoutes: { [CONNECTIONS_PATH]: unknown } }
+      }
       const keeping = new KeepConnections({
         ...options,
         network,
@@ -102,7 +105,7 @@ function avoidDeadNodes({ flags, informers }: AgentPlatform): AgentFeature {
     kernel,
     async compose(options) {
       kernel.remove() // the speaker repeats its verdicts
-      if (!canHaveRules(kernel, 'nft_nat, nft_masq and nft_numgen', options)) return { tasks: [] }
+      if (tryRules(kernel, options) !== undefined) return { tasks: [] }
       const socket = await openUdp({ address: NOTICE.agentAddress, port }).catch(error => {
         throw new Fatal({ op: 'startup', error, msg: `cannot open UDP port ${port} (--avoid-dead-nodes-port)` })
       })
@@ -132,22 +135,15 @@ function ping({ flags, informers, namespace }: AgentPlatform): AgentFeature {
   }
 }
 
-/** Reports it if not. */
-function canHaveRules(
-  kernel: { test(): void; remove(): void },
-  modules: string,
-  { problems }: FeatureOptions,
-): boolean {
+/** If the kernel refuses the rules, this reports the problem and returns its message. */
+function tryRules(kernel: { test(): void; remove(): void }, { problems }: FeatureOptions): string | undefined {
   try {
     kernel.test()
-    return true
+    return undefined
   } catch (error) {
     kernel.remove()
-    // SELinux can forbid a container to load modules on demand.
-    const message =
-      `the kernel refuses the rules, which need the modules ${modules} (${(error as Error).message}). ` +
-      'If the node has these modules, load them at boot by a file in /etc/modules-load.d'
-    problems.update([{ code: 'kernelError', message }])
-    return false
+    const problem = kernelProblem(error)
+    problems.update([problem])
+    return problem.message
   }
 }

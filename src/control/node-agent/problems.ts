@@ -59,6 +59,11 @@ export class NodeProblems {
   }
 }
 
+/** The agent is ready in spite of it, because an unready Pod would stop a rollout, and heal nothing. */
+export function kernelProblem(error: unknown): Reason<'kernelError'> {
+  return { code: 'kernelError', message: `cannot install the rules: ${(error as Error).message}` }
+}
+
 export type DataPlaneProblem = Reason<'ebpf' | 'ipvs' | 'ovn' | 'unknownDataPlane'>
 
 /** For a feature that needs kube-proxy's netfilter rules. `loss` says what does not happen without them. */

@@ -8,6 +8,7 @@
  */
 import { configMaps, type PodResource } from '../../api/index.ts'
 import { type DataPlane, hasQuirk } from '../../core/kubernetes/data-plane.ts'
+import { isBeforeMinLinux, MIN_LINUX } from '../../core/kubernetes/kernel-version.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { shortList } from '../../core/text/words.ts'
 import type { Finding } from '../finding.ts'
@@ -19,6 +20,20 @@ import type { ClusterState } from './observation.ts'
 /** The options that run in the node agent, by their names in the values. */
 const OPTIONS = { keepConnections: 'keeping connections', avoidDeadNodes: 'avoiding dead nodes' }
 type Option = keyof typeof OPTIONS
+
+interface UnfitKernel {
+  readonly cause: string
+  applies(nodeInfo: { readonly osImage: string; readonly kernelVersion?: string }): boolean
+}
+
+/** The kernels that refuse the rules for keeping connections. */
+const UNFIT_KERNELS: readonly UnfitKernel[] = [
+  { cause: 'the kernel of Talos lacks nft_dup_ipv4', applies: ({ osImage }) => osImage.startsWith('Talos') },
+  {
+    cause: `the kernel is older than ${MIN_LINUX.text}`,
+    applies: ({ kernelVersion = '' }) => isBeforeMinLinux(kernelVersion),
+  },
+]
 
 export type Evidence = Pick<ClusterState, 'nodes' | 'pods' | 'kubeProxy' | 'others'>
 
@@ -64,10 +79,9 @@ export const turnOffArgs = ({ turnedOff }: Fit): string[] => turnedOff.flatMap(p
 /** Why each option cannot work. One node is enough, because its agent would report the problem for ever. */
 function obstaclesOf(dataPlane: DataPlane | undefined, { nodes }: Evidence): Map<Option, string> {
   const obstacles = new Map<Option, string>()
-  const talos = nodes.filter(({ status }) => status.nodeInfo.osImage.startsWith('Talos'))
-  if (talos.length > 0) {
-    const names = shortList(talos.map(({ metadata }) => metadata.name))
-    obstacles.set('keepConnections', `the kernel of Talos lacks nft_dup_ipv4 (on ${names})`)
+  for (const { cause, applies } of UNFIT_KERNELS) {
+    const names = nodes.filter(({ status }) => applies(status.nodeInfo)).map(({ metadata }) => metadata.name)
+    if (names.length > 0) obstacles.set('keepConnections', `${cause} (on ${shortList(names)})`)
   }
   if (dataPlane === undefined) return obstacles
   // The agent keeps connections beside a CNI that is known to hide them.

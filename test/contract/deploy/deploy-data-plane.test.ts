@@ -9,8 +9,8 @@ interface Scene extends Partial<Evidence> {
   readonly objects?: readonly (KubeObject & { data?: object; spec?: object })[]
 }
 
-function node(name: string, osImage = 'Debian', annotations = {}) {
-  const nodeInfo = { architecture: 'amd64', osImage, containerRuntimeVersion: 'containerd://2.1.4' }
+function node(name: string, osImage = 'Debian', annotations = {}, kernelVersion = '6.1.0-40-amd64') {
+  const nodeInfo = { architecture: 'amd64', osImage, kernelVersion, containerRuntimeVersion: 'containerd://2.1.4' }
   return { metadata: { name, annotations }, status: { nodeInfo } }
 }
 
@@ -37,6 +37,10 @@ function proxyWith(...args: string[]): Scene {
 
 function k3sWith(...args: string[]): Scene {
   return { nodes: [node('node1', 'Debian', { 'k3s.io/node-args': JSON.stringify(['server', ...args]) })] }
+}
+
+function kernels(...versions: string[]): Scene {
+  return { nodes: versions.map((version, at) => node(`node${at + 1}`, 'Debian', {}, version)) }
 }
 
 function fit(
@@ -73,6 +77,12 @@ const CASES: Record<string, [Scene, string[], RegExp]> = {
   'Calico with eBPF': [calico(true), NO_AVOIDING, /remains: .*keeping connections/],
   'OVN-Kubernetes': [{ pods: [podWith({ app: 'ovnkube-node' })] }, NO_AGENT, /OVN/],
   'a node with Talos': [TALOS, NO_KEEPING, /\(on node2\)\n.*remains: .*avoiding dead nodes/],
+  'old kernels': [
+    kernels('5.10.0-32-amd64', '5.4.0-216-generic', '4.19.0-27-arm64'),
+    NO_KEEPING,
+    /older than Linux 5\.9 \(on node2.* node3\)\n.*remains: .*avoiding dead nodes/,
+  ],
+  'newer and unknown kernels': [kernels('5.9.0', '5.10.0-32-amd64', '6.1.21-v8+', ''), [], NOTHING],
   "Talos with Calico's eBPF": [{ ...TALOS, ...calico(true) }, NO_AGENT, /Talos.*\n.*Calico/],
 }
 

@@ -1,11 +1,14 @@
 /** The node agent's tables beside saved firewalls and other releases, with the real kernel and `nft`. */
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { before, beforeEach, describe, test } from 'node:test'
 import { LinuxAvoidance } from '../../../src/adapters/linux/avoid-dead-nodes/index.ts'
 import { LinuxNodeNetwork } from '../../../src/adapters/linux/index.ts'
 import { LinuxPassing } from '../../../src/adapters/linux/keep-connections/index.ts'
 import { removeUnknownTables } from '../../../src/adapters/linux/nftables/index.ts'
+import { reset } from '../../../src/adapters/linux/nftables/packets.ts'
+import { tablesNamed } from '../../../src/adapters/linux/nftables/synced-table.ts'
+import { HOOKS } from '../../../src/adapters/linux/nftables/table.ts'
 import { LinuxPing } from '../../../src/adapters/linux/ping/index.ts'
 import { LinuxReturnPath } from '../../../src/adapters/linux/return-path/index.ts'
 import { type Address, parseAddress, parseMac, prefixOf } from '../../../src/core/ip/index.ts'
@@ -109,6 +112,27 @@ describe("the node agent's tables", { skip: whyNoRoot() ?? whyNotInstalled('ip',
       assertLoadsWithoutInterfaces('/', NFT_1_1)
     })
   }
+
+  test('a trial leaves no table, and fails for a statement that its hook does not allow', () => {
+    const [table] = tablesNamed('metallb-ping')
+    const rejectingIn = (number: number) => ({
+      sets: [],
+      chains: [{ name: 'refuse', hook: { type: 'filter' as const, number, priority: 0 }, rules: [[reset]] }],
+    })
+    table!.test(rejectingIn(HOOKS.output))
+    assert.throws(() => table!.test(rejectingIn(HOOKS.postrouting)), /refuses the nftables table .* with EOPNOTSUPP/)
+    assert.equal(sh('nft list tables'), '')
+  })
+
+  test('a user namespace is named as the cause where it keeps rules from rewriting packets', () => {
+    const inUserNamespace = (...argv: string[]) =>
+      spawnSync('unshare', ['--map-root-user', '--net', ...argv], { encoding: 'utf8' })
+    const mayRewrite = inUserNamespace('nft', 'table ip t { chain c { ip ttl set 1; }; }').status === 0
+    const adapter = import.meta.resolve('../../../src/adapters/linux/keep-connections/index.ts')
+    const trial = `new (await import('${adapter}')).LinuxPassing(7948).test()`
+    const { stderr } = inUserNamespace(process.execPath, '--input-type=module', '-e', trial)
+    assert.match(stderr, mayRewrite ? /^$/ : /no rule rewrite packets in a user namespace/)
+  })
 
   test('an outdated copy that a firewall has loaded is replaced', () => {
     const kernel = new LinuxPing()

@@ -21,7 +21,7 @@ import {
   services,
 } from '../../../src/api/index.ts'
 import { detectDataPlane } from '../../../src/apps/node-agent/data-plane.ts'
-import { FEATURES } from '../../../src/apps/node-agent/features.ts'
+import { asJson, FEATURES } from '../../../src/apps/node-agent/features.ts'
 import { AvoidDeadNodes } from '../../../src/control/node-agent/avoid-dead-nodes/index.ts'
 import { type FeatureName, NodeProblems } from '../../../src/control/node-agent/index.ts'
 import { Ping } from '../../../src/control/node-agent/ping/index.ts'
@@ -31,7 +31,7 @@ import { passingCheck } from '../../../src/control/speaker/forwarding/index.ts'
 import { Listeners } from '../../../src/core/collections/listeners.ts'
 import { FAMILY_NAMES, parseAddress } from '../../../src/core/ip/index.ts'
 import { nodeCommand, waitFor } from '../../../src/lab/index.ts'
-import type { Datagram, DatagramSocket } from '../../../src/ports/index.ts'
+import { CONNECTIONS_PATH, type Datagram, type DatagramSocket } from '../../../src/ports/index.ts'
 import { FakeKube, FakeRecorder } from '../../../src/testing/kubernetes/fake-kube.ts'
 import { aDataPlane } from '../../../src/testing/speaker/data-planes.ts'
 import { FakeClock } from '../../../src/testing/system/fake-clock.ts'
@@ -114,16 +114,18 @@ describe("the node agent's rules for Services", {
   const hasRules = () => node.sh('nft list tables').includes('metallb')
 
   test('where the kernel refuses to keep connections, the agent says so and the speaker does not wait', async t => {
-    t.mock.method(LinuxPassing.prototype, 'test', () => assert.fail('ENOENT'))
+    t.mock.method(LinuxPassing.prototype, 'test', () => assert.fail('a module is missing'))
     const check = passingCheck(() => openUdp({ address: '127.0.0.1', port: 0 }), 7948, systemClock)
     assert.match((await check())!, /not in place/)
     const create = FEATURES.find(({ name }) => name === 'keepConnections')!
     const options = optionsOf('keepConnections')
-    const { tasks } = await create({ flags: { 'keep-connections-port': 7948 } } as never).compose(options)
+    const { tasks, probeRoutes } = await create({ flags: { 'keep-connections-port': 7948 } } as never).compose(options)
     t.after(() => tasks[0]!.stop())
     await tasks[0]!.start()
     assert.deepEqual([await check(), options.problems.current[0]?.code, hasRules()], [undefined, 'kernelError', false])
-    assert.match(options.problems.current[0]!.message, /nft_dup_ipv4.*modules-load\.d/)
+    const unknown = 'cannot install the rules: a module is missing'
+    assert.equal(options.problems.current[0]!.message, unknown)
+    assert.deepEqual(await probeRoutes![CONNECTIONS_PATH]!(), asJson({ unknown }))
   })
 
   for (const [how, port, isGroupTaken] of [

@@ -12,6 +12,7 @@ import { TICK_MS } from '../../../protocols/holders/index.ts'
 import { SystemError } from '../ffi.ts'
 import { listConnections } from '../netlink/conntrack.ts'
 import { joinLogGroup } from '../nftables/log-group.ts'
+import { RulesRefused } from '../nftables/refusal.ts'
 import { tablesNamed } from '../nftables/synced-table.ts'
 import { PassingTable } from './table.ts'
 
@@ -60,7 +61,7 @@ export class LinuxPassing implements PassingKernel {
       this.#logsEvents = true
       return listeners.add(listener)
     } catch (error) {
-      if (!(error instanceof SystemError)) throw error
+      if (!(error instanceof SystemError || error instanceof RulesRefused)) throw error
       const timer = setInterval(() => this.#poll(listener), TICK_MS)
       return () => clearInterval(timer)
     }

@@ -1,10 +1,7 @@
 /** Which of a node's tables are the agent's. A cluster has only one installation of MetalLB. */
 import { NETLINK_NETFILTER, NetlinkClient } from '../netlink/request.ts'
+import { KNOWN_TABLES } from './known-tables.ts'
 import { listTables, NftTable } from './table.ts'
-
-const KNOWN = ['metallb-return-path', 'metallb-keep-connections', 'metallb-avoid-dead-nodes', 'metallb-ping'] as const
-
-export type TableName = (typeof KNOWN)[number]
 
 /**
  * Removes the tables that a newer release has left for a feature that this one lacks, and returns their names.
@@ -15,11 +12,8 @@ export function removeUnknownTables(): string[] {
   try {
     const unknown = (['ipv4', 'ipv6'] as const)
       .flatMap(family => listTables(netlink, family))
-      .filter(({ name, isOwn }) => isOwn && !KNOWN.some(known => known === name))
-    for (const { family, name } of unknown) {
-      const table = new NftTable(netlink, family, name)
-      table.commit(table.deletion())
-    }
+      .filter(({ name, isOwn }) => isOwn && !KNOWN_TABLES.has(name))
+    for (const { family, name } of unknown) new NftTable(netlink, family, name).remove()
     return [...new Set(unknown.map(({ name }) => name))]
   } finally {
     netlink.close()

@@ -1,7 +1,7 @@
 /** Keeps a table as wanted, and writes only what differs. Each change is one transaction. */
 import { isDeepStrictEqual } from 'node:util'
 import { NETLINK_NETFILTER, NetlinkClient } from '../netlink/request.ts'
-import type { TableName } from './own-tables.ts'
+import type { TableName } from './known-tables.ts'
 import { type Chain, type Element, type NftSet, NftTable } from './table.ts'
 
 export interface FilledSet extends NftSet {
@@ -42,9 +42,9 @@ export class SyncedTable extends NftTable {
     return this.#written !== undefined && this.hasRulesOf(this.#written.chains)
   }
 
-  remove(): void {
+  override remove(): void {
     this.#written = undefined
-    this.commit(this.deletion())
+    super.remove()
   }
 }
 

@@ -1,4 +1,5 @@
 /** Netlink requests for one nftables table, because the images have no `nft`. */
+import { release } from 'node:os'
 import type { Family } from '../../../core/ip/index.ts'
 import { SystemError } from '../ffi.ts'
 import {
@@ -14,7 +15,9 @@ import {
   uint32,
 } from '../netlink/request.ts'
 import { domainOf } from '../sockets/socket-options.ts'
+import { isInUserNamespace } from '../user-namespace.ts'
 import { be32, data, fields, NFTA_DATA_VALUE, NFTA_LIST_ELEM, type Statement } from './expressions.ts'
+import { RulesRefused, whyRefused } from './refusal.ts'
 
 export interface Chain {
   readonly name: string
@@ -80,7 +83,9 @@ const NEWSETELEM = 0xa0c
 const GETSETELEM = 0xa0d
 const DELSETELEM = 0xa0e
 
-const TABLE = { name: 1, handle: 4, userData: 6 } as const
+const TABLE = { name: 1, flags: 2, handle: 4, userData: 6 } as const
+/** The chains of such a table see no packet. */
+const NFT_TABLE_F_DORMANT = 1
 export const RULE = { table: 1, chain: 2, expressions: 4 } as const
 const CHAIN = { name: 3, hook: 4, type: 7 } as const
 const HOOK = { number: 1, priority: 2 } as const
@@ -118,7 +123,7 @@ interface ListedTable {
 }
 
 export function listTables(netlink: NetlinkClient, family: Family): ListedTable[] {
-  return Array.from(netlink.dump('list nftables tables', GETTABLE, headerOf(family)), body => {
+  return (unlessMissing(() => dumpTables(netlink, family)) ?? []).map(body => {
     const table = attributesOf(body, 4)
     return {
       family,
@@ -127,6 +132,10 @@ export function listTables(netlink: NetlinkClient, family: Family): ListedTable[
       isOwn: Buffer.from(table.get(TABLE.userData) ?? []).includes(OWNER_COMMENT),
     }
   })
+}
+
+function dumpTables(netlink: NetlinkClient, family: Family): Uint8Array[] {
+  return [...netlink.dump('list nftables tables', GETTABLE, headerOf(family))]
 }
 
 /** struct nfgenmsg */
@@ -142,23 +151,27 @@ export class NftTable {
   /** Of the table that this process has created. */
   #handle: string | undefined
 
-  constructor(netlink: NetlinkClient, family: Family, name: string) {
+  constructor(netlink: NetlinkClient, family: Family, name: string, flags = 0) {
     this.family = family
     this.#netlink = netlink
     this.#name = name
     this.#header = headerOf(family)
-    this.#creation = this.#message(NEWTABLE, [[TABLE.userData, OWNER_COMMENT]])
+    this.#creation = this.#message(NEWTABLE, fields(TABLE, { flags, userData: OWNER_COMMENT }))
   }
 
-  /** Changes nothing. @throws SystemError if the kernel lacks something that the rules need */
+  /**
+   * Tries the rules in a dormant copy of the table. The copy is deleted in a second transaction, because the kernel
+   * checks only at the end of the first whether each statement is allowed in its hook. @throws RulesRefused
+   */
   test({ sets, chains }: { readonly sets: readonly NftSet[]; readonly chains: readonly Chain[] }): void {
-    const copy = new NftTable(this.#netlink, this.family, `${this.#name}-test`)
-    this.commit([...copy.replacement(sets, chains), ...copy.deletion()])
+    const copy = new NftTable(this.#netlink, this.family, `${this.#name}-test`, NFT_TABLE_F_DORMANT)
+    this.#create(copy.replacement(sets, chains))
+    copy.remove()
   }
 
   /** A firewall that reloads may flush every table, and may load an outdated copy of this one. */
   hasRulesOf(chains: readonly Chain[]): boolean {
-    if (this.#currentHandle() !== this.#handle) return false
+    if (this.#listed()?.handle !== this.#handle) return false
     const present = [...this.#dump('list nftables rules', GETRULE)]
     return present.length === chains.flatMap(({ rules }) => rules).length
   }
@@ -185,15 +198,15 @@ export class NftTable {
     }
   }
 
-  /** Creates the table first, because deleting a missing table would fail the transaction. */
-  deletion(): Buffer[] {
-    return [this.#message(NEWTABLE), this.#message(DELTABLE)]
+  /** Also succeeds if the kernel cannot have such a table. */
+  remove(): void {
+    if (this.#listed() !== undefined) this.#send(this.#deletion())
   }
 
   /** Replaces the whole table. The sets are empty. */
   replacement(sets: readonly NftSet[], chains: readonly Chain[]): Buffer[] {
     return [
-      ...this.deletion(),
+      ...this.#deletion(),
       this.#creation,
       ...sets.map((set, id) => this.#message(NEWSET, setFields(set, id), NLM_F_CREATE)),
       ...chains.map(({ name, hook }) => {
@@ -221,16 +234,42 @@ export class NftTable {
     return this.#elements(DELSETELEM, set, keys)
   }
 
+  /** @throws RulesRefused if the messages replace the table, and SystemError otherwise */
   commit(messages: readonly Buffer[]): void {
-    if (messages.length === 0) return
+    if (messages.includes(this.#creation)) {
+      this.#create(messages)
+      this.#handle = this.#listed()?.handle
+    } else if (messages.length > 0) this.#send(messages)
+  }
+
+  /** These messages depend on nothing that another program may have changed, so a failure is the kernel's refusal. */
+  #create(messages: readonly Buffer[]): void {
+    try {
+      this.#send(messages)
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error
+      const kernel = {
+        release: release(),
+        hasNftables: unlessMissing(() => dumpTables(this.#netlink, this.family)) !== undefined,
+        inUserNamespace: isInUserNamespace(),
+      }
+      throw new RulesRefused(whyRefused(this.#name, error.code, kernel))
+    }
+  }
+
+  #send(messages: readonly Buffer[]): void {
     const batch = (type: number) => encodeRequest(type, be32(NFNL_SUBSYS_NFTABLES), [])
     const requests = Buffer.concat([batch(BATCH_BEGIN), ...messages, batch(BATCH_END)])
     this.#netlink.change(`write the nftables table ${this.#name}`, requests)
-    if (messages.includes(this.#creation)) this.#handle = this.#currentHandle()
   }
 
-  #currentHandle(): string | undefined {
-    return listTables(this.#netlink, this.family).find(({ name }) => name === this.#name)?.handle
+  #listed(): ListedTable | undefined {
+    return listTables(this.#netlink, this.family).find(({ name }) => name === this.#name)
+  }
+
+  /** Creates the table first, because deleting a missing table would fail the transaction. */
+  #deletion(): Buffer[] {
+    return [this.#message(NEWTABLE), this.#message(DELTABLE)]
   }
 
   #elements(type: number, set: string, elements: readonly Element[]): Buffer[] {
@@ -255,11 +294,12 @@ export class NftTable {
   }
 }
 
-function unlessMissing<T>(read: () => T): T | undefined {
+/** Undefined if what is read does not exist. A kernel without nftables answers every query with EINVAL. */
+export function unlessMissing<T>(read: () => T): T | undefined {
   try {
     return read()
   } catch (error) {
-    if (error instanceof SystemError && error.code === 'ENOENT') return undefined
+    if (error instanceof SystemError && ['ENOENT', 'EINVAL'].includes(error.code)) return undefined
     throw error
   }
 }

@@ -20,6 +20,7 @@ import {
   MAIN_TABLE,
   OWN_PROTOCOL,
 } from '../netlink/routing-messages.ts'
+import { unlessMissing } from '../nftables/table.ts'
 import { foreignMarks } from './foreign-marks.ts'
 import { describeRule, routingOf, syncRouting } from './policy-routing.ts'
 import { chainsOf } from './ruleset.ts'
@@ -53,7 +54,7 @@ export class LinuxReturnPath implements ReturnPathKernel {
     const rules = listRules(this.#routing).filter(isForeign)
     const routes = listRoutes(this.#routing).filter(isForeign)
     return [
-      ...foreignMarks(this.#netfilter),
+      ...(unlessMissing(() => foreignMarks(this.#netfilter)) ?? []),
       ...rules.map(rule => ({ ...rule, name: describeRule(rule), markBits: comparedBits(rule.mark, rule.mask) })),
       ...routes.map(({ family, protocol, table }) => ({ name: `an ${family} route of proto ${protocol}`, table })),
     ]

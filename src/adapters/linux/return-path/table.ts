@@ -4,7 +4,7 @@ import { type Address, addressBytes, type Family, macFromBytes } from '../../../
 import type { Sender } from '../../../core/return-path/index.ts'
 import type { NetlinkClient } from '../netlink/request.ts'
 import { byName, encodeInterfaces, type InterfaceElement, readInterfaceSet } from '../nftables/interfaces.ts'
-import type { TableName } from '../nftables/own-tables.ts'
+import type { TableName } from '../nftables/known-tables.ts'
 import { type Chain, concatenation, NftTable, TYPES } from '../nftables/table.ts'
 import { ADDRESSES, ROUTERS, TUNNELS } from './ruleset.ts'
 
@@ -48,7 +48,7 @@ export class ReturnPathTable {
 
   remove(): void {
     this.#chains = undefined
-    this.#table.commit(this.#table.deletion())
+    this.#table.remove()
   }
 
   #write(messages: readonly Buffer[], addresses: readonly Address[]): void {

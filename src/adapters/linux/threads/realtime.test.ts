@@ -5,7 +5,7 @@ import { whyNotRealtime } from './realtime.ts'
 
 const all = {
   status: 'CapPrm:\t0\nCapEff:\t000001ffffffffff\nCapBnd:\t0\n',
-  users: '         0          0 4294967295\n',
+  inUserNamespace: false,
 }
 const cases: [why: string, errorNumber: number, privileges: typeof all, message: RegExp][] = [
   [
@@ -14,7 +14,7 @@ const cases: [why: string, errorNumber: number, privileges: typeof all, message:
     { ...all, status: 'CapEff:\t0000000000002000\n' },
     /^CAP_SYS_NICE is missing$/,
   ],
-  ['in a user namespace', ERRNO.EPERM, { ...all, users: '0 100000 65536\n' }, /user namespace/],
+  ['in a user namespace', ERRNO.EPERM, { ...all, inUserNamespace: true }, /user namespace/],
   ['in a cgroup without a budget', ERRNO.EPERM, all, /cpu\.rt_runtime_us/],
   ['where the system call is missing', ERRNO.ENOSYS, all, /ENOSYS/],
 ]

@@ -22,7 +22,7 @@ import {
 import { Alarm } from '../../shared/alarm.ts'
 import { decodeNotice, type Failure, NOTICE } from '../../shared/node-verdict/index.ts'
 import type { FeatureOptions } from '../feature.ts'
-import { type DataPlaneProblem, dataPlaneProblem } from '../problems.ts'
+import { type DataPlaneProblem, dataPlaneProblem, kernelProblem } from '../problems.ts'
 import { RuleWriter } from '../rule-writer.ts'
 import { type DetourPlan, planDetours } from './detours.ts'
 import { ZONE_LABEL } from './topology.ts'
@@ -131,7 +131,7 @@ export class AvoidDeadNodes implements Task {
       if (this.#hasBoundFlows && detours.length > 0) this.#releaseFlows(detours)
       problems.update(off === undefined ? [] : [off])
     } catch (error) {
-      problems.update([{ code: 'kernelError', message: `cannot install the rules: ${(error as Error).message}` }])
+      problems.update([kernelProblem(error)])
     }
   }
 

@@ -73,7 +73,7 @@ async function idleAgent() {
   kernel.held.mock.resetCalls()
   sent.length = 0
   const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
-  return { clock, kernel, kube, events, arrivals, interfaces, verdictChanges, sent, hasSent }
+  return { agent, clock, kernel, kube, events, arrivals, interfaces, verdictChanges, sent, hasSent }
 }
 
 test('an idle agent wakes only to renew its lease, and writes no rule and decodes no set', async () => {
@@ -128,4 +128,13 @@ test('an idle agent writes removed rules again within 10 s', async () => {
   kernel.isIntact = () => false
   clock.advance(10_000)
   assert.equal(kernel.install.mock.callCount(), 1)
+})
+
+test('an agent whose rules are refused stays ready, and answers the speaker in their place', async () => {
+  const { agent, clock, kernel, arrivals, hasSent } = await idleAgent()
+  kernel.isIntact = () => false
+  kernel.install.mock.mockImplementation(() => assert.fail('refused'))
+  clock.advance(10_000)
+  arrivals.notify({ data: headerOf('query'), from: '127.0.0.1' })
+  assert.deepEqual([agent.ready(), hasSent('query')], [true, true])
 })

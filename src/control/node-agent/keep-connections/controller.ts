@@ -21,11 +21,13 @@ import { Alarm } from '../../shared/alarm.ts'
 import { ServiceAddresses } from '../addresses.ts'
 import type { FeatureOptions } from '../feature.ts'
 import { PodNetwork } from '../pod-network.ts'
+import { kernelProblem } from '../problems.ts'
 import { FirewallCheck } from './firewall-check.ts'
 import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
 import { type Problem, problemsOf, whyOff } from './problems.ts'
 import { SilentHolders } from './silent-holders.ts'
+import { answerQuery } from './without-rules.ts'
 
 export interface KeepConnectionsOptions extends FeatureOptions {
   readonly kernel: PassingKernel
@@ -74,7 +76,7 @@ export class KeepConnections implements Task {
   #periodMs = 0
   #earliestMs = 0
   #areClaimsOutdated = true
-  #failure: string | undefined
+  #hasFailed = false
   readonly #subscriptions = new Subscriptions()
 
   constructor(options: KeepConnectionsOptions) {
@@ -105,6 +107,7 @@ export class KeepConnections implements Task {
       }),
     )
     socket.receive(datagram => {
+      if (this.#hasFailed) answerQuery(socket, datagram)
       this.#links.receive(datagram)
       wake()
     })
@@ -120,7 +123,7 @@ export class KeepConnections implements Task {
   }
 
   ready(): true | string {
-    return this.#failure ?? (this.#ticks > this.#leaseTick || 'the claims of other nodes are not known yet')
+    return this.#hasFailed || this.#ticks > this.#leaseTick || 'the claims of other nodes are not known yet'
   }
 
   /** The number of clients' open connections through this node, by Service address. Rejects if it is not known. */
@@ -140,13 +143,13 @@ export class KeepConnections implements Task {
     const startMs = clock.monotonic()
     try {
       this.#step(startMs)
-      this.#failure = undefined
+      this.#hasFailed = false
       const endMs = clock.monotonic()
       this.#earliestMs = endMs + Math.min(TICK_MS, PAUSE_FACTOR * (endMs - startMs))
       this.#alarm.set(Math.min(this.#periodMs, this.#firewall.nextMs, this.#needsTicks() ? this.#tickMs : Infinity))
     } catch (error) {
-      this.#failure = `cannot install the rules: ${(error as Error).message}`
-      problems.update([{ code: 'kernelError', message: this.#failure }])
+      this.#hasFailed = true
+      problems.update([kernelProblem(error)])
       this.#earliestMs = clock.monotonic() + RETRY_MS
       this.#wake()
     }
@@ -193,11 +196,7 @@ export class KeepConnections implements Task {
   }
 
   #hasInputChanged(): boolean {
-    return (
-      this.#failure !== undefined ||
-      this.#services.hasChanged ||
-      this.#options.interfaces.current() !== this.#interfaces
-    )
+    return this.#hasFailed || this.#services.hasChanged || this.#options.interfaces.current() !== this.#interfaces
   }
 
   /** Looks for the changes that cost too much to look for in every step. */

@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import type { Informer, Interfaces, PingKernel, Task } from '../../../ports/index.ts'
 import { changesAddresses } from '../../shared/cluster-use/index.ts'
 import type { FeatureOptions } from '../feature.ts'
+import { kernelProblem } from '../problems.ts'
 import { RuleWriter } from '../rule-writer.ts'
 import { planPing } from './rules.ts'
 
@@ -83,7 +84,7 @@ export class Ping implements Task {
       problems.update([])
       this.#releasePings(rules.addresses.map(({ address }) => address))
     } catch (error) {
-      problems.update([{ code: 'kernelError', message: `cannot install the rules: ${(error as Error).message}` }])
+      problems.update([kernelProblem(error)])
     }
   }
 

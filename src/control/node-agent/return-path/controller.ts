@@ -16,7 +16,7 @@ import { type Informer, type NodeNetwork, type ReturnPathKernel, rpFilterOf, typ
 import { Alarm } from '../../shared/alarm.ts'
 import { ServiceAddresses } from '../addresses.ts'
 import type { FeatureOptions } from '../feature.ts'
-import { type DataPlaneProblem, dataPlaneProblem } from '../problems.ts'
+import { type DataPlaneProblem, dataPlaneProblem, kernelProblem } from '../problems.ts'
 import { ReturnPathReport } from './report.ts'
 
 export interface ReturnPathOptions extends FeatureOptions {
@@ -46,7 +46,7 @@ export class ReturnPathController implements Task {
   #clashes: readonly ReturnPathProblem[] = []
   #resyncAt = -Infinity
   #clashCheckAt = Infinity
-  #readiness: true | string = 'the rules are not installed yet'
+  #hasWritten = false
   readonly #subscriptions = new Subscriptions()
 
   constructor(options: ReturnPathOptions) {
@@ -71,7 +71,7 @@ export class ReturnPathController implements Task {
   }
 
   ready(): true | string {
-    return this.#readiness
+    return this.#hasWritten || 'the rules are not installed yet'
   }
 
   #poll(): void {
@@ -80,12 +80,12 @@ export class ReturnPathController implements Task {
     this.#alarm.set(now + POLL_MS)
     // The rules of the previous process keep working until the caches are complete.
     if (![services, nodes, peers].every(({ synced }) => synced)) return
+    this.#hasWritten = true
     try {
       if (now >= this.#resyncAt || kernel.hasChanged()) this.#resync(now)
       else if (this.#addresses.hasChanged) kernel.setAddresses(this.#takeAddresses())
     } catch (error) {
-      this.#readiness = `cannot install the rules: ${(error as Error).message}`
-      this.#options.problems.update([{ code: 'kernelError', message: this.#readiness }])
+      this.#options.problems.update([kernelProblem(error)])
       this.#resyncAt = -Infinity
       this.#alarm.set(now + RETRY_MS)
     }
@@ -115,7 +115,6 @@ export class ReturnPathController implements Task {
       .map(message => ({ code: 'kernelError' as const, message }))
     this.#nextHops = plan.nextHops
     this.#resyncAt = now + RESYNC_MS
-    this.#readiness = true
     this.#report.nextHops(plan.nextHops)
     this.#options.problems.update([...this.#dataPlaneProblems(), ...this.#clashes, ...plan.problems, ...refusals])
   }
