@@ -27,6 +27,7 @@ import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
 import { type Problem, problemsOf, whyOff } from './problems.ts'
 import { SilentHolders } from './silent-holders.ts'
+import { type Counts, spacedByCost } from './spaced-count.ts'
 import { answerQuery } from './without-rules.ts'
 
 export interface KeepConnectionsOptions extends FeatureOptions {
@@ -58,6 +59,7 @@ export class KeepConnections implements Task {
   readonly #alarm: Alarm
   readonly #links: Links
   readonly #held: HeldAddresses
+  readonly #count: () => Promise<Counts>
   readonly #silentHolders: SilentHolders
   readonly #firewall: FirewallCheck
   readonly #services = new ServiceAddresses()
@@ -86,6 +88,7 @@ export class KeepConnections implements Task {
     this.#alarm = new Alarm(clock, () => this.#run())
     this.#links = new Links({ socket, port, kernel, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
+    this.#count = spacedByCost(() => this.#held.count(), clock)
     this.#silentHolders = new SilentHolders(options)
     this.#firewall = new FirewallCheck(kernel)
   }
@@ -127,9 +130,9 @@ export class KeepConnections implements Task {
   }
 
   /** The number of clients' open connections through this node, by Service address. Rejects if it is not known. */
-  async connections(): Promise<Record<string, number>> {
+  async connections(): Promise<Counts> {
     if (this.#ticks === 0) throw new Error('the Services are not known yet')
-    return await this.#held.count()
+    return await this.#count()
   }
 
   #wake(): void {
