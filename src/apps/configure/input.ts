@@ -1,4 +1,4 @@
-/** What the chart tells its Job, by flags and in a Secret. `metallbctl install` reads the same from the rendered chart. */
+/** What the chart tells its Job, by flags and in a Secret. The installer reads the same from the rendered chart. */
 import { sha256 } from '../../adapters/system/hash.ts'
 import { BGP_MODES, type SecretResource } from '../../api/index.ts'
 import { type Entries, SECRET, type Settings } from '../../control/configure/index.ts'

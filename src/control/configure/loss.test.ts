@@ -51,7 +51,8 @@ test('the warning of skipped edits names the command and each consent', () => {
     '- change IPAddressPool lan from 192.0.2.0/25 to 192.0.2.128/25',
     '- delete L2Advertisement all',
     'If you do not want that, make the values match the cluster.',
-    `If you do, run metallbctl install, npm run deploy or helm upgrade --reset-then-reuse-values with --set acceptLoss=${codeOf(BOTH)}`,
+    'If you do, run metallbctl install, npm run deploy or helm upgrade --reset-then-reuse-values ' +
+      `with --set acceptLoss=${codeOf(BOTH)}`,
     `To only change IPAddressPool lan from 192.0.2.0/25 to 192.0.2.128/25, use --set acceptLoss=${codeOf(RENUMBERING)}`,
     `To only delete L2Advertisement all, use --set acceptLoss=${codeOf(SILENCING)}`,
   ])
