@@ -145,6 +145,15 @@ describe('the return path on one node', {
         assert.deepEqual(recorder.events, [])
       })
 
+  test('the agent gets ready although the kernel refuses the rules, says so, and tries again', t => {
+    const install = t.mock.method(LinuxReturnPath.prototype, 'install', () => assert.fail('a module is missing'))
+    start()
+    assert.match(JSON.stringify(recorder.events), /cannot install the rules: a module is missing/)
+    install.mock.restore()
+    clock.advance(2000)
+    assert.match(node.sh('nft list tables'), /metallb-return-path/)
+  })
+
   test("replies pass a reverse-path filter that looks at the mark, as firewalld's does", async () => {
     node.sh(`nft 'table inet wall { chain c { type filter hook prerouting priority 10
       iif pod0 meta l4proto tcp fib saddr . mark . iif oif missing drop; }; }'`)

@@ -8,7 +8,7 @@ interface Needs {
 
 const TABLES = {
   'metallb-keep-connections': {
-    modules: 'nft_ct, nft_dup_ipv4, nft_dup_ipv6, nft_reject_ipv4 and nft_reject_ipv6',
+    modules: 'nft_ct, nft_counter (in older kernels), nft_dup_ipv4, nft_dup_ipv6, nft_reject_ipv4 and nft_reject_ipv6',
     rewritesPackets: true,
     rejectsBeforeRouting: true,
   },
