@@ -168,7 +168,7 @@ describe('avoiding dead nodes', () => {
 
     const failures = addresses.flatMap(address => fresh.failures(address, failedAt, Infinity))
     const lastMs = Math.max(0, ...failures)
-    const summary = `${failures.length} of ${fresh.opened} connections failed, the last after ${lastMs} ms`
+    const summary = `${failures.length} of ${fresh.opened} connections failed, after these ms: ${failures}`
     t.diagnostic(`${summary}; the endpoints were removed after ${removedAt - failedAt} ms`)
     assert.ok(lastMs <= boundMs('avoided-crash'), summary)
     await until(() => hasNoRules('node1'), 'the rules to go')

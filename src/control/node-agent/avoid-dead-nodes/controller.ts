@@ -25,6 +25,7 @@ import type { FeatureOptions } from '../feature.ts'
 import { type DataPlaneProblem, dataPlaneProblem, kernelProblem } from '../problems.ts'
 import { RuleWriter } from '../rule-writer.ts'
 import { type DetourPlan, planDetours } from './detours.ts'
+import { FormerEndpoints } from './former-endpoints.ts'
 import { ZONE_LABEL } from './topology.ts'
 
 export interface AvoidDeadNodesOptions extends FeatureOptions {
@@ -50,6 +51,7 @@ export class AvoidDeadNodes implements Task {
   readonly #options: AvoidDeadNodesOptions
   readonly #writer: RuleWriter
   readonly #expiry: Alarm
+  readonly #former: FormerEndpoints
   readonly #warnings = new LastingProblems()
   #dead: ReadonlyMap<string, Failure> = new Map()
   /** Flows are still bound to the Pods of a node that has just died. */
@@ -64,6 +66,7 @@ export class AvoidDeadNodes implements Task {
     this.#options = options
     this.#writer = new RuleWriter(clock, () => this.#write())
     this.#expiry = new Alarm(clock, () => this.#setDead(new Map()))
+    this.#former = new FormerEndpoints(clock, () => this.#writer.writeSoon())
     this.#noticeMs = clock.monotonic()
     this.#currentMs = clock.monotonic()
   }
@@ -73,13 +76,18 @@ export class AvoidDeadNodes implements Task {
     const changed = () => {
       if (this.#dead.size > 0) this.#writer.writeSoon()
     }
-    this.#subscriptions.add(services.subscribe(changed), slices.subscribe(changed))
+    this.#subscriptions.add(
+      slices.subscribe(change => this.#former.follow(change, node => this.#dead.has(node))),
+      services.subscribe(changed),
+      slices.subscribe(changed),
+    )
     void Promise.all([services.whenSynced(), slices.whenSynced()]).then(() => this.#writer.writeSoon())
     socket.receive(datagram => this.#receive(datagram))
   }
 
   async stop(): Promise<void> {
     this.#subscriptions.end()
+    this.#former.stop()
     this.#writer.stop()
     await this.#options.socket.close()
     this.#expiry.set(undefined)
@@ -146,7 +154,7 @@ export class AvoidDeadNodes implements Task {
     const { services, slices, nodes, node, lbClass } = this.#options
     return planDetours({
       services: services.list(),
-      slices: slices.list(),
+      slices: [...slices.list(), ...this.#former.slices],
       deadNodes: new Set(deadNodes),
       location: { node, zone: nodes.get({ name: node })?.metadata.labels?.[ZONE_LABEL] },
       lbClass,

@@ -279,7 +279,7 @@ for (const [name, end] of Object.entries(ENDS))
     assert.deepEqual(setup.kube.peek(configurationStates, OWN)?.metadata.annotations, {})
   })
 
-test('a deleted Node stays reported until no slice names it', async () => {
+test('a deleted Node stays reported until no slice has named it for 10 s', async () => {
   const setup = await new Setup().start()
   await setup.die()
   setup.deleteNode()
@@ -287,7 +287,9 @@ test('a deleted Node stays reported until no slice names it', async () => {
   await setup.wait(10_000)
   assert.deepEqual(setup.reported, ['b'])
   setup.kube.remove(endpointSlices, { namespace: 'default', name: 'dns' })
-  await setup.wait(50)
+  await setup.wait(9900)
+  assert.deepEqual(setup.reported, ['b'])
+  await setup.wait(200)
   assert.deepEqual([setup.reported, setup.clock.armed], [[], 0])
 })
 

@@ -4,6 +4,6 @@ export { NodeVerdicts, type VerdictListener, type VerdictSource } from './node-v
 export { decodeNotice, type Failure, NOTICE } from './notice.ts'
 export { AgentNotifier } from './notifier.ts'
 export type { Host, ProbeOptions } from './probe.ts'
-export { RetainedNodes } from './retained-nodes.ts'
+export { KUBE_PROXY_LAG_MS, RetainedNodes } from './retained-nodes.ts'
 export { SpeakerNodes } from './speaker-nodes.ts'
 export { msUntilPauseIsRuledOut, type NodeVerdict, probeMsOf } from './verdict.ts'

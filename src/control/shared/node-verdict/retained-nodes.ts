@@ -21,10 +21,14 @@ interface DeletedNode {
   /** The keys of the slices that name it. */
   readonly slices: Set<string>
   readonly expiry: Timer
+  /** Runs while no slice names it. */
+  linger?: Timer | undefined
 }
 
 /** A slice that Kubernetes does not manage may name a Node for ever, which would count as a dead node for as long. */
 const MAX_RETENTION_MS = 600_000
+/** kube-proxy may use an endpoint for this long after it has left its slice. */
+export const KUBE_PROXY_LAG_MS = 10_000
 
 export class RetainedNodes implements Task, NodeSource {
   readonly name = 'deleted Nodes'
@@ -47,7 +51,7 @@ export class RetainedNodes implements Task, NodeSource {
 
   stop(): void {
     this.#subscriptions.end()
-    for (const { expiry } of this.#deleted.values()) expiry.cancel()
+    for (const deleted of this.#deleted.values()) cancelTimers(deleted)
   }
 
   get(ref: ObjectRef): NodeResource | undefined {
@@ -77,20 +81,30 @@ export class RetainedNodes implements Task, NodeSource {
   }
 
   #followSlice({ kind, object }: Change<EndpointSliceResource>): void {
-    for (const [name, { slices }] of this.#deleted) {
+    for (const [name, deleted] of this.#deleted) {
+      const { slices } = deleted
       if (kind !== 'deleted' && namesNode(object, name)) slices.add(objectKey(object.metadata))
       else slices.delete(objectKey(object.metadata))
-      if (slices.size === 0) this.#release(name)
+      if (slices.size === 0) deleted.linger ??= this.#options.clock.after(KUBE_PROXY_LAG_MS, () => this.#release(name))
+      else {
+        deleted.linger?.cancel()
+        deleted.linger = undefined
+      }
     }
   }
 
   #release(name: string): void {
     const deleted = this.#deleted.get(name)
     if (deleted === undefined) return
-    deleted.expiry.cancel()
+    cancelTimers(deleted)
     this.#deleted.delete(name)
     this.#listeners.notify({ kind: 'deleted', object: deleted.object })
   }
+}
+
+function cancelTimers({ expiry, linger }: DeletedNode): void {
+  expiry.cancel()
+  linger?.cancel()
 }
 
 function namesNode({ endpoints }: EndpointSliceResource, name: string): boolean {
