@@ -255,12 +255,27 @@ install_kernel() {
   mv "$root.new" "$root"
 }
 
+# The kernel of a lab's node, and the programs that set the node up: install_guest_node SUITE ARCH KERNEL_FLAVOUR
+install_guest_node() {
+  local root="$CACHE/kernel-$1-$3" package
+  (FOR_ARCH=$2 unpack_debian_13 "node-programs-$2" nftables iptables iproute2 busybox-static kmod util-linux) || return 1
+  [ ! -d "$root" ] || return 0
+  echo "metallb: unpacking the $3 kernel of Debian $1 into $root (apt-get)"
+  use_debian_suite "$1" "$root.new" "$2" || return 1
+  package=$(apt-cache depends "linux-image-$3" | sed -n 's/.*Depends: //p')
+  apt-get download -qq "$package" && dpkg-deb --extract "$package"_*.deb "$root.new" || return 1
+  [ -e "$root.new/lib" ] || ln -s usr/lib "$root.new/lib" # Debian 13 has moved it
+  rm -r "$root.new/apt"
+  mv "$root.new" "$root"
+}
+
 # Packages of Debian 13 and what they need, unpacked and not installed: unpack_debian_13 FOLDER PACKAGE ...
+# They are for this machine's processor, unless FOR_ARCH names another.
 unpack_debian_13() {
   local root="$CACHE/$1" packages=("${@:2}") package
   [ ! -d "$root" ] || return 0
   echo "metallb: unpacking $2 of Debian 13 into $root (apt-get)"
-  use_debian_suite trixie "$root.new" || return 1
+  use_debian_suite trixie "$root.new" "${FOR_ARCH:-}" || return 1
   apt-get install -qq --download-only --no-install-recommends "${packages[@]}" >/dev/null || return 1
   for package in cache/archives/*.deb; do dpkg-deb --extract "$package" "$root.new" || return 1; done
   rm -r "$root.new/apt"
@@ -277,7 +292,7 @@ debian_mirror() {
     stop "apt knows no Debian mirror here: run this on Debian, or in the dev container (.devcontainer)"
 }
 
-# Empties FOLDER, enters FOLDER/apt, and points apt in this shell to another suite: use_debian_suite SUITE FOLDER
+# Empties FOLDER, enters FOLDER/apt, and points apt in this shell to another suite: use_debian_suite SUITE FOLDER [ARCH]
 use_debian_suite() {
   local uri
   uri=$(debian_mirror) || return 1
@@ -291,6 +306,7 @@ Dir::Etc { SourceList "$PWD/sources"; SourceParts "/dev/null"; Preferences "/dev
 Acquire::IndexTargets::deb::DEP-11::DefaultEnabled "false";
 APT::Sandbox::User "root";
 END
+  [ -z "${3:-}" ] || echo "APT { Architecture \"$3\"; Architectures \"$3\"; };" >>conf
   export APT_CONFIG="$PWD/conf"
   apt-get update -qq
 }
