@@ -56,13 +56,20 @@ install_for_cluster() {
   (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
 }
 
+install_for_guest_nodes() {
+  install_for_lab
+  install_debian qemu-system-x86_64=qemu-system-x86 qemu-system-aarch64=qemu-system-arm depmod=kmod cpio=cpio \
+    skopeo=skopeo eu-strip=elfutils
+  (install_guest_node bullseye amd64 amd64) || stop "Linux 5.10 could not be unpacked: see the message above"
+  (install_guest_node trixie arm64 arm64-16k) || stop "Linux 6.12 could not be unpacked: see the message above"
+}
+
 install_for_kernel() {
   [ "$(uname -sm)" = 'Linux x86_64' ] || stop "the virtual machine runs this machine's programs, so it needs Linux on x86-64"
   as_root || stop "the virtual machine reads this machine's files as root: run this as root"
   install_kubernetes
-  install_for_lab
-  install_debian qemu-system-x86_64=qemu-system-x86 modprobe=kmod ipvsadm=ipvsadm runc=runc umoci=umoci \
-    gobgpd=gobgpd bgpctl=openbgpd
+  install_for_guest_nodes
+  install_debian ipvsadm=ipvsadm runc=runc umoci=umoci gobgpd=gobgpd bgpctl=openbgpd
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
   (install_kernel) || stop "the kernel could not be unpacked: see the message above"

@@ -22,6 +22,10 @@ export const BIRD_2_17 = join(CACHE, 'bird-2.17')
 export const NFT_1_1 = join(CACHE, 'nft-1.1')
 /** The files of the kernel that `npm run test:kernel` boots. */
 export const KERNEL = join(CACHE, 'kernel')
+/** The files of a kernel for a lab's node in QEMU. */
+export const nodeKernel = (suite: string, flavour: string): string => join(CACHE, `kernel-${suite}-${flavour}`)
+/** The files of Debian 13's programs for such a node, with all that they need. */
+export const nodePrograms = (architecture: string): string => join(CACHE, `node-programs-${architecture}`)
 /** The programs of frr-k8s. */
 export const FRR_K8S = join(CACHE, 'frr-k8s')
 /** The script that stands in for the reloader of frr-k8s. */

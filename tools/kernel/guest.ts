@@ -9,20 +9,13 @@ import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { must } from '../../src/lab/host/command.ts'
 import { CONTAINER_PACKAGES, KERNEL, PATH } from '../../test/framework/programs.ts'
+import { KERNEL_PARAMETERS, qemuCommand } from './qemu.ts'
 
 const MAX_MINUTES = 40
 /** What init.sh needs to mount the root. Afterwards the kernel loads modules by itself. */
 const BOOT_MODULES = ['virtio_pci', '9pnet_virtio', '9p', 'overlay']
 
-const KERNEL_PARAMETERS = [
-  'console=ttyS0 loglevel=1 panic=-1',
-  'mitigations=off apparmor=0 init_on_alloc=0 cryptomgr.notests', // these save time
-  'no_timer_check tsc=reliable nowatchdog', // these checks fail on a busy host
-].join(' ')
-
-/** KVM is not used: inside some virtual machines /dev/kvm opens, but the guest hangs while it boots. */
 const EMULATION = {
-  accel: 'tcg',
   /** Has no AVX, which is slow to emulate. */
   cpu: 'Nehalem',
   /** The guest's clock counts instructions, so a slow or busy host makes no test time out. */
@@ -43,15 +36,13 @@ export async function runInGuest(commands: readonly Command[], dir: string): Pro
     smp: '1',
     m: '2G',
     nic: 'none',
-    display: 'none',
-    serial: 'stdio',
     virtfs: [
       'local,path=/,mount_tag=root,security_model=none,readonly=on,multidevs=remap',
       `local,path=${dir.replaceAll(',', ',,')},mount_tag=shared,security_model=none`,
     ],
     kernel: join(KERNEL, globSync('{boot,usr/lib/modules/*}/vmlinuz*', { cwd: KERNEL })[0]!),
     initrd: await buildInitramfs(version, dir),
-    append: `${KERNEL_PARAMETERS} SHARED="${dir}" MODULES="${KERNEL}/lib/modules"`,
+    append: `console=ttyS0 ${KERNEL_PARAMETERS} SHARED="${dir}" MODULES="${KERNEL}/lib/modules"`,
   })
   const codes = readFileSync(codesFile, 'utf8').match(/\d+/g) ?? []
   if (codes.length < commands.length) throw new Error('the virtual machine stopped early: see its output above')
@@ -59,8 +50,8 @@ export async function runInGuest(commands: readonly Command[], dir: string): Pro
 }
 
 async function runQemu(options: Readonly<Record<string, string | string[]>>): Promise<void> {
-  const args = Object.entries(options).flatMap(([name, values]) => [values].flat().flatMap(one => [`-${name}`, one]))
-  const qemu = spawn('setpriv', ['--pdeathsig=KILL', 'qemu-system-x86_64', '-nodefaults', '-no-reboot', ...args], {
+  const [program = '', ...args] = qemuCommand('qemu-system-x86_64', options)
+  const qemu = spawn(program, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
     timeout: MAX_MINUTES * 60_000,
   })

@@ -1,8 +1,10 @@
-// Runs the tests of tests.ts, or those of the given files, in one boot of a virtual machine: run.ts [FILE …]
+// Runs the tests of tests.ts in one boot of a virtual machine, and then those of test/kernel/nodes: run.ts [FILE …]
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative, resolve } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { appendReport, countsOf } from '../test/report.ts'
+import { SUITES } from '../test/suites.ts'
 import { runInGuest } from './guest.ts'
 import { KERNEL_TESTS, PROGRAMS, parseResult } from './tests.ts'
 
@@ -57,23 +59,40 @@ function commandOf(file: string): string[] {
   ]
 }
 
-const known = Object.keys(KERNEL_TESTS)
+/** Returns whether all have passed. */
+async function testInGuest(files: readonly string[]): Promise<boolean> {
+  rmSync(DIR, { recursive: true, force: true })
+  await bundle(files)
+  const codes = await runInGuest(files.map(commandOf), DIR).catch((error: Error) => stop(error.message))
+
+  const counts = { passed: 0, failed: 0, skipped: [] }
+  for (const [i, file] of files.entries()) {
+    const report = outputOf(file, '.tap')
+    const { passed, failures } = parseResult(
+      existsSync(report) ? readFileSync(report, 'utf8') : '',
+      KERNEL_TESTS[file]!,
+    )
+    const problems = failures.length === 0 && codes[i] !== 0 ? [`ended with the code ${codes[i]}`] : failures
+    for (const problem of problems) console.error(`${file}: ${problem}`)
+    counts.passed += passed
+    counts.failed += problems.length
+  }
+  appendReport(counts)
+  console.log(`kernel: ${countsOf(counts)}`)
+  return counts.failed === 0
+}
+
+/** These run on this machine, and boot their own guests. */
+function testGuestNodes(files: readonly string[]): boolean {
+  const args = ['tools/test/run-tests.ts', 'guest-nodes', ...files]
+  return spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0
+}
+
+const known = [...Object.keys(KERNEL_TESTS), ...SUITES['guest-nodes']!]
 const files = process.argv.length > 2 ? process.argv.slice(2).map(file => relative('.', file)) : known
 for (const file of files) if (!known.includes(file)) stop(`${file} has no kernel tests; these have: ${known.join(' ')}`)
 
-rmSync(DIR, { recursive: true, force: true })
-await bundle(files)
-const codes = await runInGuest(files.map(commandOf), DIR).catch((error: Error) => stop(error.message))
-
-const counts = { passed: 0, failed: 0, skipped: [] }
-for (const [i, file] of files.entries()) {
-  const report = outputOf(file, '.tap')
-  const { passed, failures } = parseResult(existsSync(report) ? readFileSync(report, 'utf8') : '', KERNEL_TESTS[file]!)
-  const problems = failures.length === 0 && codes[i] !== 0 ? [`ended with the code ${codes[i]}`] : failures
-  for (const problem of problems) console.error(`${file}: ${problem}`)
-  counts.passed += passed
-  counts.failed += problems.length
-}
-appendReport(counts)
-console.log(`kernel: ${countsOf(counts)}`)
-process.exitCode = counts.failed > 0 ? 1 : 0
+const inGuest = files.filter(file => file in KERNEL_TESTS)
+const onHost = files.filter(file => !inGuest.includes(file))
+if (inGuest.length > 0 && !(await testInGuest(inGuest))) process.exitCode = 1
+if (onHost.length > 0 && !testGuestNodes(onHost)) process.exitCode = 1

@@ -16,6 +16,7 @@ const CONCURRENCY = { long: 3, other: 2 }
 const ALONE = globSync([
   'test/e2e/**/{heartbeats,lab-command,package.slow,takeover}.test.ts',
   'test/interop/bfd*.test.ts',
+  'test/kernel/nodes/*.test.ts',
 ])
 /** A file that hangs must not take the suite with it. The longest one waits for DHCP leases for about 25 minutes. */
 const FILE_TIMEOUT_MS = 45 * 60_000

@@ -1,7 +1,7 @@
 /** The programs that run tests, and what each needs. A script such as `npm run test:cluster` calls one of them. */
 
 /** Each need has a function in tools/needs.sh, such as `install_for_lab`. */
-type Need = 'quick' | 'lab' | 'faults' | 'long' | 'slow' | 'cluster' | 'kernel' | 'mutation'
+type Need = 'quick' | 'lab' | 'faults' | 'long' | 'slow' | 'cluster' | 'kernel' | 'guest_nodes' | 'mutation'
 
 export interface Runner {
   readonly needs?: Need
@@ -24,6 +24,7 @@ export const RUNNERS = {
   cluster: { needs: 'cluster', program: 'node test/cluster/run.ts' },
   upstream: { needs: 'cluster', program: 'node test/upstream/run.ts' },
   kernel: { needs: 'kernel', program: 'node tools/kernel/run.ts' },
+  'guest-nodes': { needs: 'guest_nodes', program: 'node tools/test/run-tests.ts guest-nodes' },
   debian: { program: 'bash test/fresh-debian/run.sh' },
   mutation: { needs: 'mutation', program: 'node tools/mutation/run.ts' },
 } as const satisfies Record<string, Runner>

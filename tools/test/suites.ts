@@ -28,6 +28,7 @@ const extended = files(
   'test/e2e/**/{explain-outage,image,layer2-options,majority,monitoring,page}.test.ts',
   'test/e2e/**/{kubectl,kubectl-configuration,lab,lab-command,lab-guide}.test.ts',
 )
+const guestNodes = files('test/kernel/nodes/*.test.ts')
 
 export const SUITES: Readonly<Record<string, readonly string[]>> = {
   unit,
@@ -40,13 +41,16 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   extended,
   /** `npm run test:slow`. CI has no time for them. */
   slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),
+  /** The images under other kernels, in QEMU. */
+  'guest-nodes': guestNodes,
   /** test/cluster/run.ts names the files, because each needs a certain cluster. */
   cluster: [],
 }
 
 /** The runner that installs no more than these files need. */
-export function runnerOfFiles(chosen: readonly string[]): 'unit' | 'quick' | 'slow' {
+export function runnerOfFiles(chosen: readonly string[]): 'unit' | 'quick' | 'slow' | 'guest-nodes' {
   const existing = allFiles(...chosen)
+  if (existing.some(file => guestNodes.includes(file))) return 'guest-nodes'
   const needsAtMostLab = (file: string) => /^(src|test\/simulation)\//.test(file) || quick.includes(file)
   if (!existing.every(needsAtMostLab)) return 'slow'
   return existing.some(needsPrograms) ? 'quick' : 'unit'
