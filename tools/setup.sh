@@ -5,6 +5,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # Programs that only tests need. test/framework/programs.ts has the same folders.
 CACHE=$HOME/.cache/metallb-tests
+# What the scripts of Debian's packages find first, so that they enable and start no service.
+NO_SERVICES=$PWD/tools/no-services
 
 stop() { echo "metallb: $*" >&2; exit 1; }
 as_root() { [ "$(id -u)" = 0 ]; }
@@ -37,7 +39,7 @@ update_apt() {
   apt-get update -qq >&2 || echo "metallb: apt could not read the source that it names above, so the others are tried" >&2
 }
 
-# Debian packages for the commands that are missing: debian "command=package" ...
+# Debian packages for the commands that are missing, with their services disabled: install_debian "command=package" ...
 install_debian() {
   local pair missing=()
   for pair in "$@"; do
@@ -48,8 +50,10 @@ install_debian() {
   command -v apt-get >/dev/null || stop "these are missing and there is no apt-get here to install them: ${missing[*]}"
   echo "metallb: installing the Debian packages ${missing[*]} (apt-get)"
   export DEBIAN_FRONTEND=noninteractive
+  export NEEDRESTART_SUSPEND=1 # needrestart would restart the machine's own services
   update_apt
-  apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null ||
+  apt-get install -y -qq --no-install-recommends -o DPkg::Path="$NO_SERVICES:/usr/sbin:/usr/bin:/sbin:/bin" \
+    "${missing[@]}" >/dev/null ||
     stop "apt-get could not install ${missing[*]}: see its messages above"
 }
 

@@ -115,5 +115,8 @@ else
   if grep -E '^Not tested: (needs|not installed)' "$system/tmp/output"; then
     stop "on Debian $suite, the set-up has not supplied all that the tests need"
   fi
+  if find "$system"/etc/{systemd/system,rc2.d} -type l | grep -E '/(S[0-9]+)?(frr|bird)(\.service)?$'; then
+    stop "on Debian $suite, the set-up has enabled these services"
+  fi
 fi
 echo "metallb: passed on Debian $suite"
