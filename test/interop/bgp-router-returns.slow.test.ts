@@ -1,7 +1,9 @@
 /** A router that never connects by itself reboots, and has the routes again soon. All timers have their defaults. */
 import assert from 'node:assert/strict'
+import { release as kernelRelease } from 'node:os'
 import { type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { DEFAULT_HOLD_MS } from '../../src/control/speaker/bgp/settings.ts'
 import { must } from '../../src/lab/index.ts'
 import { birdRouter } from '../framework/routers/bird.ts'
 import { FrrPod } from '../framework/routers/frr-pod.ts'
@@ -15,6 +17,9 @@ const NETNS = `router-returns-${process.pid}`
 const PEER = aPeer('ipv4', { holdMs: undefined })
 const WEB = '203.0.113.7/32'
 const MAX_RETURN_MS = 15_000
+/** Older kernels lack TCP_RTO_MAX_MS, and double the pause between retransmissions until the hold time ends. */
+const LIMITS_RETRANSMISSION_PAUSE = kernelRelease().localeCompare('6.15', 'en', { numeric: true }) >= 0
+const MAX_RETURN_AFTER_POWER_CUT_MS = LIMITS_RETRANSMISSION_PAUSE ? MAX_RETURN_MS : DEFAULT_HOLD_MS / 2
 const DROP_TCP = `table inet down {
   chain input { type filter hook input priority 0; meta l4proto tcp drop; }
   chain output { type filter hook output priority 0; meta l4proto tcp drop; }
@@ -48,7 +53,7 @@ async function reboot(t: TestContext, router: Router, fail: typeof cutPower, sec
   await has(router, 'ipv4', [WEB])
   const ms = Math.round(performance.now() - returnedAt)
   t.diagnostic(`the route was back after ${ms} ms`)
-  assert.ok(ms < MAX_RETURN_MS)
+  assert.ok(ms < (fail === cutPower ? MAX_RETURN_AFTER_POWER_CUT_MS : MAX_RETURN_MS))
 }
 
 besideRouter('a router that returns', NETNS, () => {
