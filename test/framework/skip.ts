@@ -1,11 +1,9 @@
 /** Reasons to skip tests. Of these only the kernel counts in CI; for any other the functions throw. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
+import { missingCapabilities } from '../../src/lab/host/privilege.ts'
 import { isInstalled } from '../../src/lab/host/tools.ts'
-
-/** CAP_NET_ADMIN and CAP_SYS_ADMIN, as bits of capabilities(7). */
-const NAMESPACE_CAPABILITIES = (1n << 12n) | (1n << 21n)
 
 /** For tests that make native calls, read /proc, or use other addresses of 127.0.0.0/8 than 127.0.0.1. */
 export function whyNoLinux(): string | undefined {
@@ -20,9 +18,7 @@ export function whyNoRoot(): string | undefined {
 
 /** In a container that is not privileged, even root may not. */
 export function mayCreateNamespaces(): boolean {
-  if (process.platform !== 'linux') return false
-  const [, effective] = readFileSync('/proc/self/status', 'utf8').match(/^CapEff:\s*(\w+)/m)!
-  return (BigInt(`0x${effective}`) & NAMESPACE_CAPABILITIES) === NAMESPACE_CAPABILITIES
+  return process.platform === 'linux' && missingCapabilities().length === 0
 }
 
 /** Each program is a name that is looked up in PATH, or an absolute path. */

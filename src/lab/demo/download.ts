@@ -2,17 +2,19 @@
 import { createInterface } from 'node:readline'
 import { services } from '../../api/kubernetes/index.ts'
 import { PREFERRED_NODE_ANNOTATION } from '../../core/kubernetes/service.ts'
+import { inUserNamespace } from '../host/privilege.ts'
 import type { Lab } from '../lab.ts'
 import { nodeCommand } from '../programs.ts'
 import { waitFor } from '../wait.ts'
 
 /** More than TCP sends without acknowledgements, so these must have reached the old node. */
 const STEP_BYTES = 1_000_000
+const REWRITE_RULES = 'table ip t { chain c { ip ttl set 1; }; }'
 const DUP_RULES = 'table ip t { chain c { dup to 192.0.2.1; }; }; table ip6 t { chain c { dup to 2001:db8::1; }; }'
 
 export async function moveDuringDownload(lab: Lab, print: (line: string) => void, address: string): Promise<void> {
-  if ((await lab.node(1).exec(['nft', '--check', DUP_RULES])).code !== 0)
-    return print("skipped: this machine's kernel lacks the modules nft_dup_ipv4 and nft_dup_ipv6")
+  const obstacle = await whyNotKept(lab)
+  if (obstacle !== undefined) return print(`skipped: ${obstacle}`)
   await lab.keepConnections.start()
   const download = lab.client.start(nodeCommand('download', [`http://${address}/download`]))
   let bytes = 0
@@ -39,6 +41,15 @@ export async function moveDuringDownload(lab: Lab, print: (line: string) => void
   } finally {
     download.kill()
   }
+}
+
+/** Undefined if the kernel accepts the rules that keep connections. */
+async function whyNotKept(lab: Lab): Promise<string | undefined> {
+  const refuses = async (rules: string) => (await lab.node(1).exec(['nft', '--check', rules])).code !== 0
+  if (inUserNamespace() && (await refuses(REWRITE_RULES)))
+    return 'the kernel lets no user namespace rewrite packets; root of the machine can run this step'
+  if (await refuses(DUP_RULES)) return "this machine's kernel lacks the modules nft_dup_ipv4 and nft_dup_ipv6"
+  return undefined
 }
 
 /** As `metallbctl move` does. */

@@ -152,6 +152,26 @@ describe('metallbctl demo', { skip }, () => {
     assert.match(stdout, /kubectl not found, using the built-in client/)
   })
 
+  test('without root the demo keeps the download or says why it cannot, and goes on to the failover', async t => {
+    if ((await run([...NOBODY, 'test', '-r', METALLBCTL])).code !== 0)
+      return t.skip('the user nobody cannot read this checkout')
+    if ((await run([...NOBODY, 'unshare', '--user', '--map-root-user', '--net', '--mount', 'true'])).code !== 0)
+      return t.skip('the kernel lacks unprivileged user namespaces')
+    const demo = [...NOBODY, process.execPath, METALLBCTL, 'demo', '--name', 'labdemo', '--nodes', '2']
+    const { code, stdout, stderr } = await run(demo, { timeoutMs: 300_000 })
+    assert.equal(code, 0, stdout + stderr)
+    assert.match(stdout, /skipped: the kernel lets no user namespace rewrite packets|still the same connection/)
+    assert.match(stdout, /outage +\d+ ms/)
+  })
+
+  test('in a plain container the demo names the capabilities that root lacks, and how to get them', async () => {
+    // Without SETFCAP root cannot enter a user namespace, which Docker forbids with seccomp.
+    const container = ['setpriv', '--bounding-set=-net_admin,-sys_admin,-setfcap']
+    const { code, stderr } = await run([...container, process.execPath, METALLBCTL, 'demo', '--name', 'labdemo'])
+    assert.equal(code, 1)
+    assert.match(stderr, /root lacks CAP_NET_ADMIN and CAP_SYS_ADMIN here: .*--privileged/)
+  })
+
   test('the demo names missing programs', async t => {
     const { code, stderr } = await ctl(['demo', '--name', 'labdemo'], { PATH: pathWithout(t, 'kubectl', 'setpriv') })
     assert.equal(code, 1)
