@@ -262,7 +262,8 @@ install_kernel() {
 # The kernel of a lab's node, and the programs that set the node up: install_guest_node SUITE ARCH KERNEL_FLAVOUR
 install_guest_node() {
   local root="$CACHE/kernel-$1-$3" package
-  (FOR_ARCH=$2 unpack_debian_13 "node-programs-$2" nftables iptables iproute2 busybox-static kmod util-linux) || return 1
+  local programs=(nftables iptables iproute2 busybox-static dash kmod util-linux)
+  (FOR_ARCH=$2 unpack_debian_13 "node-programs-$2" "${programs[@]}") || return 1
   [ ! -d "$root" ] || return 0
   echo "metallb: unpacking the $3 kernel of Debian $1 into $root (apt-get)"
   use_debian_suite "$1" "$root.new" "$2" || return 1

@@ -123,6 +123,6 @@ function networkCommands(node: NodePlan, { nodes, router }: Plan): string[] {
 
 /** The daemon has the capability of its Pod, and the one that `chroot` needs to enter the image. */
 function startCommand({ name, capability }: Daemon, argv: readonly string[]): string {
-  const confined = `/usr/bin/setpriv --bounding-set=-all,+${capability},+sys_chroot chroot /image`
+  const confined = `setpriv --bounding-set=-all,+${capability},+sys_chroot chroot /image`
   return `(${confined} ${argv.join(' ')} >/run/${name}.log 2>&1 &)`
 }

@@ -1,6 +1,6 @@
-#!/usr/bin/busybox sh
+#!/usr/bin/dash
 # Process 1 of a node in QEMU. It runs each line of the console as a script, and answers with the exit code.
-# shellcheck shell=sh
+# The shell of busybox would prefer its own `ip` and `modprobe` to Debian's.
 set -e
 /usr/bin/busybox mkdir -p /busybox /run
 /usr/bin/busybox --install -s /busybox
@@ -19,6 +19,6 @@ stty -echo -onlcr
 set +e
 echo '@exit 0'
 while read -r line; do
-  sh -ec "$line" </dev/null
+  dash -ec "$line" </dev/null
   echo "@exit $?"
 done
