@@ -1,4 +1,5 @@
 /** Every part of the tests. `npm test -- NAME`, CI, `npm run test:release` and GitHub's jobs all go by this table. */
+import { KERNEL_TESTS } from '../kernel/tests.ts'
 import { commandOf, needOf, RUNNERS, type RunnerName } from './runners.ts'
 
 /** When a part must pass. Each tier includes those before it. */
@@ -24,7 +25,7 @@ const TABLE: readonly Row[] = [
   ['cluster/main', 'ci', 6.8, 'cluster --cluster main'],
   ['cluster/deploy-twice', 'ci', 1.1, 'cluster --cluster deploy-twice'],
 
-  // Publishing waits for these, which guard installation, upgrade and rollback.
+  // Publishing waits for these, which guard installation, upgrade and rollback, and the images on other machines.
   ['newest-node', 'release', 0.1, 'newest-node'],
   ['slow/package', 'release', 2.8, 'slow test/e2e/packaging/package.slow.test.ts'],
   ['slow/release', 'release', 2.5, 'slow test/e2e/packaging/release.slow.test.ts'],
@@ -36,11 +37,13 @@ const TABLE: readonly Row[] = [
   ['cluster/deploy-switch', 'release', 10.7, 'cluster --cluster deploy-switch'],
   ['cluster/package', 'release', 8, 'cluster --cluster package'],
   ['cluster/install', 'release', 8.9, 'cluster --cluster install'],
+  ['kernel/5.10-amd64', 'release', 2, 'guest-nodes test/kernel/nodes/5.10-amd64.test.ts'],
+  ['kernel/6.12-arm64', 'release', 2, 'guest-nodes test/kernel/nodes/6.12-arm64.test.ts'],
 
   ['extended', 'weekly', 14.6, 'extended'],
   ['debian/12', 'weekly', 31, 'debian bookworm'],
   ['debian/13', 'weekly', 21.5, 'debian trixie'],
-  ['kernel', 'weekly', 4.3, 'kernel'],
+  ['kernel/features', 'weekly', 4.3, `kernel ${Object.keys(KERNEL_TESTS).join(' ')}`],
   ['simulation/fixed', 'weekly', 33.8, 'simulation --release'],
   ['robustness/cpu-limit', 'weekly', 2.2, 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
   ['robustness/kubernetes', 'weekly', 6.7, 'robustness --seed 7 --minutes 5 --cluster'],

@@ -125,6 +125,11 @@ test('a release waits for the newest Node.js and for the upgrade, and runs only 
   for (const command of random) assert.match(command, /--(seed|ci|release|pairs)\b/)
 })
 
+test('a release waits for the images on every other kernel and processor', () => {
+  const files = partsOf('release').flatMap(({ command }) => /guest-nodes '(.+)'$/.exec(command)?.[1] ?? [])
+  assert.deepEqual(files, SUITES['guest-nodes'])
+})
+
 test('the weekly tier runs every unit test and every test in the lab once', () => {
   const suites = partsOf('weekly').flatMap(({ command }) => /run-tests\.ts (\w+)$/.exec(command)?.[1] ?? [])
   assert.deepEqual(suites.flatMap(name => SUITES[name]).sort(), [...SUITES.unit!, ...SUITES.e2e!].sort())
