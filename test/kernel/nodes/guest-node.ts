@@ -44,13 +44,15 @@ export class GuestNode {
     const starts: string[] = []
     for (const daemon of DAEMONS) starts.push(startCommand(daemon, [...entryPoint, ...(await this.#stop(daemon))]))
     await this.#boot()
-    await this.sh(`date -s @${Math.ceil(Date.now() / 1000)}`, ...networkCommands(this.#node, this.#lab.plan))
+    await this.sh(...networkCommands(this.#node, this.#lab.plan))
     await this.sh('touch /run/healthz', ...HEALTH_PORTS.map(port => `httpd -p 0.0.0.0:${port} -h /run`))
     await this.sh(...starts)
     for (const { name, probePort } of DAEMONS) {
       // Each query takes processor time from the daemon that starts.
       const query = `sleep 1; wget -qO- 127.0.0.1:${probePort}/readyz || true`
-      await until(async () => (await this.sh(query)) === 'ok', `${name} in QEMU to be ready`)
+      await until(async () => (await this.sh(query)) === 'ok', `${name} in QEMU to be ready`).catch(async error => {
+        throw new Error(`${error.message}\n${await this.logs()}`)
+      })
     }
   }
 
@@ -60,8 +62,8 @@ export class GuestNode {
   }
 
   /** The last lines of both daemons. */
-  async logs(): Promise<string> {
-    return await this.sh('tail -n 30 /run/*.log')
+  logs(): Promise<string> {
+    return this.sh('tail -n 30 /run/*.log')
   }
 
   close(): void {

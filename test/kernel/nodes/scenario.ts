@@ -34,7 +34,6 @@ export function testGuestNode(name: string, platform: Platform): void {
     })
     const guest = new GuestNode(lab, lab.plan.nodes[0]!, platform)
     t.after(async () => {
-      if (!t.passed) t.diagnostic(await guest.logs().catch(String))
       guest.close()
       await lab.close()
     })
@@ -42,6 +41,9 @@ export function testGuestNode(name: string, platform: Platform): void {
     await lab.keepConnections.start([AVOID_DEAD_NODES, '--return-path=true'])
     await guest.start()
     await playKubeProxy(lab, guest)
+    t.afterEach(async t => {
+      if (!t.passed) t.diagnostic(await guest.logs())
+    })
 
     await t.test('the node has that kernel and page size', async () => {
       const { release, pageKiB } = platform.expected
