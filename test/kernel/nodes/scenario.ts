@@ -1,6 +1,7 @@
 /** High availability on a node with another kernel or processor. node1 is that node, and the Pods are on the others. */
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
+import { serviceL2Statuses } from '../../../src/api/index.ts'
 import { ip, type Lab, startLab } from '../../../src/lab/index.ts'
 import { sh } from '../../framework/lab/commands.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
@@ -93,6 +94,9 @@ async function playKubeProxy(lab: Lab, guest: GuestNode): Promise<void> {
 async function moveTo(lab: Lab, node: string): Promise<void> {
   const selector = `nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`
   await lab.apply(resourceYaml('L2Advertisement', 'lan', selector))
+  // The emulated speaker is slow to withdraw. Until its status is gone, it may still answer beside the new owner.
+  const announcers = async () => (await lab.kube.list(serviceL2Statuses)).map(({ status }) => status?.node)
+  await until(async () => (await announcers()).join() === node, `only ${node} to announce`)
   for (const address of ADDRESSES)
     await until(async () => (await lab.owner(address)) === node, `${node} to answer for ${address}`)
   // A client that still sent to the former node would keep its connections without any help.
