@@ -66,6 +66,11 @@ export class GuestNode {
     return this.sh('tail -n 30 /run/*.log')
   }
 
+  /** The names of the events that the speaker has logged. The console is too slow for its whole log. */
+  speakerEvents(): Promise<string> {
+    return this.sh(`grep -o '"event":"[^"]*"' /run/speaker.log`)
+  }
+
   close(): void {
     this.#machine?.powerOff()
     rmSync(this.#dir, { recursive: true })

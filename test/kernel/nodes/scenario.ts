@@ -1,7 +1,6 @@
 /** High availability on a node with another kernel or processor. node1 is that node, and the Pods are on the others. */
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { serviceL2Statuses } from '../../../src/api/index.ts'
 import { ip, type Lab, startLab } from '../../../src/lab/index.ts'
 import { sh } from '../../framework/lab/commands.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
@@ -53,21 +52,21 @@ export function testGuestNode(name: string, platform: Platform): void {
     })
 
     await t.test('it answers ARP and NDP, and a client gets its pages', async () => {
-      await moveTo(lab, 'node1')
+      await moveTo(lab, guest, 'node1')
       await pagesComeFrom(lab, 'node3')
     })
 
     await t.test('its connections survive a move to another node', async t => {
       const open = await openConnections(t, lab)
       await knowsOwner('node2', family => lab.keepConnections.firstHops('node2', family))
-      await moveTo(lab, 'node2')
+      await moveTo(lab, guest, 'node2')
       await noneBreaks(open)
     })
 
     await t.test("another node's connections survive a move to it", async t => {
       const open = await openConnections(t, lab)
       await knowsOwner('node1', family => guest.sh(`nft list map ${family} metallb-keep-connections first_hop_by_name`))
-      await moveTo(lab, 'node1')
+      await moveTo(lab, guest, 'node1')
       await noneBreaks(open)
     })
 
@@ -91,16 +90,20 @@ async function playKubeProxy(lab: Lab, guest: GuestNode): Promise<void> {
   )
 }
 
-async function moveTo(lab: Lab, node: string): Promise<void> {
+async function moveTo(lab: Lab, guest: GuestNode, node: 'node1' | 'node2'): Promise<void> {
   const selector = `nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`
   await lab.apply(resourceYaml('L2Advertisement', 'lan', selector))
-  // The emulated speaker is slow to withdraw. Until its status is gone, it may still answer beside the new owner.
-  const announcers = async () => (await lab.kube.list(serviceL2Statuses)).map(({ status }) => status?.node)
-  await until(async () => (await announcers()).join() === node, `only ${node} to announce`)
+  // The emulated speaker lags by seconds, during which two nodes answer. Only its log tells when that has ended.
+  const formerLog = node === 'node1' ? async () => lab.logs('speaker-node2') : () => guest.speakerEvents()
+  await until(async () => !isAnnouncing(await formerLog()), 'the former owner to withdraw')
   for (const address of ADDRESSES)
     await until(async () => (await lab.owner(address)) === node, `${node} to answer for ${address}`)
   // A client that still sent to the former node would keep its connections without any help.
   await ip(lab.client.netns, ['neigh flush all'])
+}
+
+function isAnnouncing(log: string): boolean {
+  return log.lastIndexOf('serviceAnnounced') > log.lastIndexOf('serviceWithdrawn')
 }
 
 async function openConnections(t: TestContext, lab: Lab): Promise<OpenConnections> {
