@@ -1,7 +1,8 @@
 /** High availability on a node with another kernel or processor. node1 is that node, and the Pods are on the others. */
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { ip, type Lab, startLab } from '../../../src/lab/index.ts'
+import { nodes } from '../../../src/api/index.ts'
+import { ip, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
 import { sh } from '../../framework/lab/commands.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
 import { urlOf } from '../../framework/traffic/url.ts'
@@ -16,6 +17,7 @@ const IPV6 = 'fd00:192:168:10::200'
 const ADDRESSES = [IPV4, IPV6]
 const FAMILIES = ['ip', 'ip6'] as const
 const AVOID_DEAD_NODES = '--avoid-dead-nodes-port=7949'
+const PAGE_MS = 45_000
 
 const OBJECTS = [
   poolYaml('lan', [`${IPV4}/32`, `${IPV6}/128`]),
@@ -41,41 +43,56 @@ export function testGuestNode(name: string, platform: Platform): void {
     await lab.keepConnections.start([AVOID_DEAD_NODES, '--return-path=true'])
     await guest.start()
     await playKubeProxy(lab, guest)
-    t.afterEach(async t => {
-      if (!t.passed) t.diagnostic(await guest.logs())
-    })
 
-    await t.test('the node has that kernel and page size', async () => {
+    const step = (name: string, check: (t: TestContext) => Promise<void>) =>
+      t.test(name, async t => {
+        await updateNode(lab, 'node3')
+        await check(t).catch(async error => {
+          t.diagnostic(await guest.logs())
+          throw error
+        })
+      })
+
+    await step('the node has that kernel and page size', async () => {
       const { release, pageKiB } = platform.expected
       assert.match(await guest.sh('uname -rm'), release)
       assert.match(await guest.sh('grep -m1 KernelPageSize /proc/self/smaps'), new RegExp(` ${pageKiB} kB`))
     })
 
-    await t.test('it answers ARP and NDP, and a client gets its pages', async () => {
+    await step('it answers ARP and NDP, and a client gets its pages', async () => {
       await moveTo(lab, guest, 'node1')
       await pagesComeFrom(lab, 'node3')
     })
 
-    await t.test('its connections survive a move to another node', async t => {
+    await step('its connections survive a move to another node', async t => {
       const open = await openConnections(t, lab)
       await knowsOwner('node2', family => lab.keepConnections.firstHops('node2', family))
       await moveTo(lab, guest, 'node2')
       await noneBreaks(open)
     })
 
-    await t.test("another node's connections survive a move to it", async t => {
+    await step("another node's connections survive a move to it", async t => {
       const open = await openConnections(t, lab)
       await knowsOwner('node1', family => guest.sh(`nft list map ${family} metallb-keep-connections first_hop_by_name`))
       await moveTo(lab, guest, 'node1')
       await noneBreaks(open)
     })
 
-    await t.test('it avoids a dead node, whose Pod kube-proxy still chooses', async () => {
+    await step('it avoids a dead node, whose Pod kube-proxy still chooses', async () => {
       await pagesComeFrom(lab, 'node3')
       await lab.kill('node3')
       await pagesComeFrom(lab, 'node2')
     })
   })
+}
+
+/**
+ * A kubelet updates its Node now and then, which the lab's does not. A speaker then probes that node, if it has not
+ * learned its open ports yet. The emulated speaker can miss them while it starts, and would then never find it dead.
+ */
+async function updateNode(lab: Lab, name: string): Promise<void> {
+  const body = { metadata: { annotations: { updated: new Date().toISOString() } } }
+  await lab.kube.patch(nodes, { name }, { type: 'merge', body })
 }
 
 /** These rules always choose the Pod on node3, so only the node agent can send a client to the one on node2. */
@@ -124,6 +141,6 @@ async function knowsOwner(node: string, firstHops: (family: 'ip' | 'ip6') => Pro
 async function pagesComeFrom(lab: Lab, node: string): Promise<void> {
   for (const url of ADDRESSES.map(urlOf)) {
     const page = async () => (await lab.client.exec(['curl', '-gm2', '--noproxy', '*', url])).stdout
-    await until(async () => (await page()).includes(node), `a page of ${url} from ${node}`)
+    await waitFor(async () => (await page()).includes(node), `a page of ${url} from ${node}`, PAGE_MS)
   }
 }
