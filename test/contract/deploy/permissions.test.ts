@@ -38,6 +38,7 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
 const REMOVAL = [
   'src/apps/controller/features/dead-nodes.ts',
   'src/control/shared/dead-nodes/deletion.ts',
+  'src/control/shared/dead-nodes/freshness.ts',
   'src/control/shared/dead-nodes/not-ready.ts',
   'src/control/shared/dead-nodes/slice-writer.ts',
 ]
