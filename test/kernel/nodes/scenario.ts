@@ -110,9 +110,11 @@ async function playKubeProxy(lab: Lab, guest: GuestNode): Promise<void> {
 async function moveTo(lab: Lab, guest: GuestNode, node: 'node1' | 'node2'): Promise<void> {
   const selector = `nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`
   await lab.apply(resourceYaml('L2Advertisement', 'lan', selector))
-  // The emulated speaker lags by seconds, during which two nodes answer. Only its log tells when that has ended.
-  const formerLog = node === 'node1' ? async () => lab.logs('speaker-node2') : () => guest.speakerEvents()
-  await until(async () => !isAnnouncing(await formerLog()), 'the former owner to withdraw')
+  // The emulated speaker lags by seconds, during which two nodes answer. Only the logs tell when that has ended.
+  const hasMoved = async () =>
+    isAnnouncing(await guest.speakerEvents()) === (node === 'node1') &&
+    isAnnouncing(lab.logs('speaker-node2')) === (node === 'node2')
+  await until(hasMoved, `only ${node} to announce`)
   for (const address of ADDRESSES)
     await until(async () => (await lab.owner(address)) === node, `${node} to answer for ${address}`)
   // A client that still sent to the former node would keep its connections without any help.
