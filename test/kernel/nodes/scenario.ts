@@ -1,7 +1,6 @@
 /** High availability on a node with another kernel or processor. node1 is that node, and the Pods are on the others. */
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { nodes } from '../../../src/api/index.ts'
 import { ip, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
 import { sh } from '../../framework/lab/commands.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
@@ -46,7 +45,6 @@ export function testGuestNode(name: string, platform: Platform): void {
 
     const step = (name: string, check: (t: TestContext) => Promise<void>) =>
       t.test(name, async t => {
-        await updateNode(lab, 'node3')
         await check(t).catch(async error => {
           t.diagnostic(await guest.logs())
           throw error
@@ -84,15 +82,6 @@ export function testGuestNode(name: string, platform: Platform): void {
       await pagesComeFrom(lab, 'node2')
     })
   })
-}
-
-/**
- * A kubelet updates its Node now and then, which the lab's does not. A speaker then probes that node, if it has not
- * learned its open ports yet. The emulated speaker can miss them while it starts, and would then never find it dead.
- */
-async function updateNode(lab: Lab, name: string): Promise<void> {
-  const body = { metadata: { annotations: { updated: new Date().toISOString() } } }
-  await lab.kube.patch(nodes, { name }, { type: 'merge', body })
 }
 
 /** These rules always choose the Pod on node3, so only the node agent can send a client to the one on node2. */

@@ -67,7 +67,7 @@ export class SpeakerNodes implements Task {
 
   watch(node: string, listener: VerdictListener): () => void {
     return this.#verdicts.watch(node, verdict => {
-      if (verdict.code !== 'serving') this.#outdate(node)
+      if (verdict.code !== 'serving') this.#repeat(node)
       listener(verdict)
     })
   }
@@ -90,6 +90,11 @@ export class SpeakerNodes implements Task {
     this.#learned.delete(node)
   }
 
+  #repeat(node: string): void {
+    this.#outdate(node)
+    this.#enqueue(node)
+  }
+
   #enqueue(node: string): void {
     const { node: self, membership } = this.#options
     if (node === self || this.#learned.has(node) || !membership.members()?.has(node)) return
@@ -102,22 +107,22 @@ export class SpeakerNodes implements Task {
     if (node !== undefined) this.#next ??= this.#options.clock.after(PAUSE_MS, () => void this.#learn(node))
   }
 
+  /** No event tells when a suspect member is alive again, so it stays in the queue until then. */
   async #learn(node: string): Promise<void> {
-    const open = await this.#verdicts.learn(node)
+    const isAlive = () => this.#options.membership.livenessOf(node) === 'alive'
+    const open = isAlive() ? await this.#verdicts.learn(node) : undefined
     if (!this.#subscriptions.isActive) return
     if (open !== undefined) this.#repeatLater(node, open.length > 0)
     this.#queue.delete(node)
     this.#next = undefined
+    if (!isAlive()) this.#enqueue(node)
     this.#scheduleNext()
   }
 
   #repeatLater(node: string, hasOpenPort: boolean): void {
     const { clock, membership } = this.#options
     const spreadMs = hasOpenPort ? REPEAT_MS_PER_NODE * (membership.members()?.size ?? 0) : 0
-    const timer = clock.after(Math.max(MIN_REPEAT_MS, spreadMs), () => {
-      this.#outdate(node)
-      this.#enqueue(node)
-    })
+    const timer = clock.after(Math.max(MIN_REPEAT_MS, spreadMs), () => this.#repeat(node))
     this.#learned.set(node, timer)
   }
 }
