@@ -15,6 +15,7 @@ import { type Access, CredentialsError, type Identity } from './access.ts'
 import { readText } from './body.ts'
 import type { Answer, Message, Reply } from './carrier.ts'
 import { certificateProblemOf } from './certificate-problem.ts'
+import { ServerClock } from './server-clock.ts'
 import { errorOfAnswer } from './status.ts'
 import { Transport } from './transport.ts'
 
@@ -55,6 +56,7 @@ const OUTAGE_MS = 60_000
 export class Connection {
   readonly access: Access
   readonly clock: Clock
+  readonly serverClock: ServerClock
   readonly #options: ConnectionOptions
   readonly #requests: Counter | undefined
   readonly #transport: Transport
@@ -66,6 +68,7 @@ export class Connection {
     this.#options = options
     this.access = options.access
     this.clock = options.clock
+    this.serverClock = new ServerClock(options.clock)
     this.#transport = new Transport(options.access)
     this.#requests = options.metrics?.counter(PROCESS_METRICS.apiRequests)
   }
@@ -153,8 +156,11 @@ export class Connection {
     const { method, body, onRetired } = request
     const path = this.access.server.pathname.replace(/\/$/, '') + request.path
     const headers = Object.assign(headersOf(identity, this.#options.userAgent), contentHeaders(request))
+    const sentMs = this.clock.monotonic()
     try {
       const reply = await exchange(identity, { method, path, headers, body, onRetired })
+      // An error may come from a proxy, which has its own clock.
+      if (reply.status < 300) this.serverClock.observe(reply.headers.date, sentMs)
       this.#count(request, String(reply.status))
       this.#refusedCertificate = undefined
       return reply

@@ -1,6 +1,5 @@
 /** Connects the ports of `src/inspect/source` to a running cluster. */
 import { type Access, type KubeClient, runInPod } from '../../adapters/kube/index.ts'
-import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { installationIn, type LiveCluster } from '../../inspect/source/index.ts'
 import { openCluster } from './live.ts'
 import { type SpeakerFlags, speakerClient } from './speakers.ts'
@@ -25,7 +24,7 @@ export async function openInstallation(values: InstallationFlags, given: string 
     http: kube.connection,
     runInPod: (pod, container, command) => runInPod(kube.connection, pod, container, command),
     speakers: speakerClient(access, values),
-    clock,
+    clock: kube.connection.serverClock,
     namespace,
   }
 }

@@ -16,6 +16,7 @@ import { locate } from '../../inspect/source/index.ts'
 import { programFile } from '../../lab/programs.ts'
 import { advertisement, node, object, pool, service, slice } from '../../testing/kubernetes/cluster-objects.ts'
 import { serveObjects } from '../../testing/kubernetes/static-api.ts'
+import { wrongClockEnv } from '../../testing/system/wrong-clock.ts'
 import type { ServiceJson } from './plan.ts'
 
 const MAIN = programFile('metallbctl')
@@ -152,4 +153,18 @@ describe('the page fails where diagnose does', { concurrency: true }, () => {
       const model = await page<Model>('events', 'model')
       assert.match(model.cluster[0]!.problems.join('\n'), says)
     })
+})
+
+test('status finds an expired Lease on a machine whose clock is a day behind', async t => {
+  const spec = { holderIdentity: 'controller', renewTime: new Date(Date.now() - 3_600_000).toISOString() }
+  const lease = object(
+    'coordination.k8s.io/v1',
+    'Lease',
+    { name: 'metallb-controller', namespace: NAMESPACE },
+    { spec },
+  )
+  const { directory } = await clusterWith(t, [...WORKING, lease])
+  const env = { ...process.env, ...wrongClockEnv(-86_400_000) }
+  const { stdout } = spawn(process.execPath, [MAIN, 'status', '--kubeconfig', join(directory, 'kubeconfig')], { env })
+  assert.match(await text(stdout), /no leader/)
 })

@@ -130,7 +130,7 @@ function composeConfig(parts: ControllerParts, apply: ConfigLoaderOptions['apply
 }
 
 function composeLeadership(
-  { kube, clock, random, log, namespace, pod }: ControllerParts,
+  { kube, random, log, namespace, pod }: ControllerParts,
   features: readonly ControllerFeature[],
   allocation: ServiceController,
   config: ConfigLoader,
@@ -149,7 +149,7 @@ function composeLeadership(
   }
   return new LeaderElection({
     api: kube,
-    clock,
+    clock: kube.connection.serverClock, // metallbctl reads the age of the Lease
     random,
     log,
     lease: { namespace, name: 'metallb-controller' },

@@ -1,15 +1,17 @@
 import assert from 'node:assert/strict'
+import { X509Certificate } from 'node:crypto'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { selfSigned } from '../../adapters/http/index.ts'
-import { configurationStates, crds, secrets, services } from '../../api/index.ts'
+import { configurationStates, crds, leases, secrets, services } from '../../api/index.ts'
 import { startApiServer } from '../../lab/apiserver/index.ts'
 import { waitFor } from '../../lab/index.ts'
 import { NAMESPACE, startController } from '../../testing/controller/controller-process.ts'
 import { freePort } from '../../testing/network/free-port.ts'
+import { wrongClockEnv } from '../../testing/system/wrong-clock.ts'
 
 /** An API server with a pool and the pods of two controllers. */
 async function cluster(t: TestContext) {
@@ -59,6 +61,20 @@ test('after SIGTERM a controller gives up leadership, is not ready, and still an
   assert.deepEqual([await a.probe('readyz'), await a.probe('healthz'), await ask(port)], [500, 200, 404])
   a.signal('SIGTERM')
   assert.equal(await a.ended(), 1, 'a second signal ends it at once')
+})
+
+test("a controller whose clock is a day ahead dates its certificate and its Lease by the API server's", async t => {
+  const server = await cluster(t)
+  const flags = [`--webhook-port=${await freePort()}`, `--cert-dir=${mkdtempSync(join(tmpdir(), 'certificates-'))}`]
+  const env = wrongClockEnv(86_400_000)
+  const a = await startController(t, { kubeconfig: server.kubeconfig(), pod: 'a', flags, env })
+  await a.untilLogged(/became leader/)
+  await waitFor(async () => (await a.probe('readyz')) === 200, 'the controller to be ready', 30_000)
+  const secret = server.objects.get(secrets, { namespace: NAMESPACE, name: 'metallb-webhook-cert' })!
+  const { validFromDate } = new X509Certificate(Buffer.from(secret.data!['tls.crt']!, 'base64'))
+  assert.ok(validFromDate.getTime() < Date.now(), `valid from ${validFromDate}`)
+  const { spec } = server.objects.get(leases, { namespace: NAMESPACE, name: 'metallb-controller' })!
+  assert.ok(Math.abs(Date.parse(spec!.renewTime!) - Date.now()) < 60_000, `renewed at ${spec!.renewTime}`)
 })
 
 test('the standby publishes its certificate too, and those of Pods that are gone are removed', async t => {

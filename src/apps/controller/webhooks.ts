@@ -35,7 +35,12 @@ export function webhookTasks(
     http2: flags['webhook-http2'],
     handlers: webhookHandlers({ kube, namespace, parse, log, used, poolUsers: poolUsersOf(platform) }),
   })
-  const serving = new ServingPair({ certificates: x509Certificates, metrics, clock, use: pair => server.use(pair) })
+  const serving = new ServingPair({
+    certificates: x509Certificates,
+    metrics,
+    clock: kube.connection.serverClock,
+    use: pair => server.use(pair),
+  })
   const first = [server, lateRequests(platform, server), mountedFiles(platform, serving)]
   if (flags['disable-cert-rotation']) return first
   log.info({ op: 'startup', action: 'setting up cert rotation' })
@@ -79,12 +84,12 @@ function mountedFiles({ flags, log, clock }: Platform<ControllerFlags>, serving:
 }
 
 function rotation(platform: Platform<ControllerFlags>, serving: ServingPair): CertificateRotation {
-  const { flags, log, kube, clock, namespace, informers } = platform
+  const { flags, log, kube, namespace, informers } = platform
   const secretName = flags['webhook-secret']
   const named = (name: string) => ({ fieldSelector: `metadata.name=${name}` })
   return new CertificateRotation({
     kube,
-    clock,
+    clock: kube.connection.serverClock, // it is the API server that checks the certificate
     log,
     namespace,
     secretName,

@@ -1,4 +1,7 @@
-/** What speakers hear on a link, and what the controller has made of it. Times are milliseconds since 1970. */
+/**
+ * What speakers hear on a link, and what the controller has made of it. Times are milliseconds since 1970 by the API
+ * server's clock, so that those of different nodes can be compared.
+ */
 
 /** A prefix that a router has confirmed to one node. */
 export interface HeardPrefix {

@@ -9,6 +9,7 @@ export interface LiveCluster {
   readonly kube: KubeApi
   readonly http: ApiRequests
   readonly speakers: SpeakerClient
+  /** Has the API server's time, because the user's machine may have another. */
   readonly clock: Clock
   /** Undefined if the command does not end within a few seconds. @throws KubeError */
   runInPod(

@@ -26,6 +26,7 @@ interface StartOptions {
   readonly kubeconfig: string
   readonly pod?: string
   readonly flags?: readonly string[]
+  readonly env?: Readonly<Record<string, string>>
 }
 
 export function startController(t: TestContext, options: StartOptions): Promise<DaemonProcess> {
@@ -35,14 +36,17 @@ export function startController(t: TestContext, options: StartOptions): Promise<
 async function startDaemon(
   t: TestContext,
   daemon: 'controller' | 'operator',
-  { kubeconfig, pod = `${daemon}-0`, flags = [] }: StartOptions,
+  { kubeconfig, pod = `${daemon}-0`, flags = [], env }: StartOptions,
 ): Promise<DaemonProcess> {
   const path = join(mkdtempSync(join(tmpdir(), `${daemon}-`)), 'kubeconfig')
   writeFileSync(path, kubeconfig)
   const probes = await freePort()
   const common = [`--kubeconfig=${path}`, `--namespace=${NAMESPACE}`, `--health-probe-port=${probes}`, '--port=0']
   const argv = [PROGRAM, daemon, ...common, `--pod-name=${pod}`, ...flags]
-  const child: ChildProcess = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child: ChildProcess = spawn(process.execPath, argv, {
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   const exit = once(child, 'exit')
   t.after(() => void child.kill('SIGKILL'))
   let log = ''

@@ -90,7 +90,7 @@ export class DhcpSetup {
   readonly ownAddresses: InterfaceAddress[] = []
   /** How long the limit of ARP frames holds each probe back. */
   probeDelayMs = 0
-  /** By node, or for `controller`: how far its wall clock is ahead. */
+  /** By node, or for `controller` and `API server`: how far its wall clock is ahead. */
   readonly clockOffsetsMs = new Map<string, number>()
   #pools: readonly Pool[]
   #controller: { readonly allocation: ServiceController; readonly leases: LeaseController } | undefined
@@ -151,6 +151,7 @@ export class DhcpSetup {
       pools: () => this.#pools,
       onLeasedChange: () => {},
       clock: this.#clockOf(node),
+      serverClock: this.#clockOf('API server'),
       random: new FakeRandom(this.speakers.size + 1),
       metrics: this.metrics,
       log: silent,

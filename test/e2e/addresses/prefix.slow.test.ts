@@ -7,6 +7,7 @@ import { after, before, describe, test } from 'node:test'
 import { configurationStates, ipAddressPools } from '../../../src/api/index.ts'
 import { type Lab, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
 import { advertisementOf } from '../../../src/testing/controller/link-prefix.ts'
+import { wrongClockEnv } from '../../../src/testing/system/wrong-clock.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { buildRelease, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { linkLocalOf, Radvd } from '../../framework/routers/radvd.ts'
@@ -17,6 +18,7 @@ const SEND_FRAME = [process.execPath, `${import.meta.dirname}/send-frame.ts`]
 const NODES = ['node1', 'node2', 'node3']
 const ALL_NODES_MAC = '33:33:00:00:00:01'
 const FALSE_PREFIX = '2001:db8:bad::/64'
+const DAY_MS = 86_400_000
 
 // Each test starts with the prefix that the one before has left.
 describe('an IPv6 prefix that changes', { skip }, () => {
@@ -130,11 +132,12 @@ describe('an IPv6 prefix that changes', { skip }, () => {
     t.diagnostic(await renumber(4, 5, change))
   })
 
-  test('each speaker restarts during a change', async t => {
+  // They keep these clocks in the tests that follow.
+  test('each speaker restarts during a change, with a clock that is a day ahead or behind', async t => {
     const change = async () => {
       await lab.stopSpeaker('node1')
       await scene.advertise(prefixOf(6))
-      for (const node of NODES) await lab.restartSpeaker(node)
+      for (const node of NODES) await lab.restartSpeaker(node, wrongClockEnv(node === 'node1' ? DAY_MS : -DAY_MS))
     }
     t.diagnostic(await renumber(5, 6, change))
   })

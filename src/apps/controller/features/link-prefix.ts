@@ -26,7 +26,7 @@ export function linkPrefixes(context: ControllerContext): ControllerFeature {
       cleared: () => void updateSoon(),
       recorder,
       metrics,
-      clock,
+      clock: kube.connection.serverClock,
       log,
     })
     follower.start()

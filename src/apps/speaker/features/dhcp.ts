@@ -38,6 +38,7 @@ export function dhcp(context: SpeakerContext & { readonly kube: KubeClient }): S
       probes: responder,
       openLinks: openDhcpLinks,
       clock,
+      serverClock: kube.connection.serverClock,
       random,
       log,
       metrics,

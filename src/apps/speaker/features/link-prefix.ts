@@ -1,4 +1,5 @@
 /** Listens for the prefixes of links as soon as a pool needs it. Until then no code is loaded. */
+import type { KubeClient } from '../../../adapters/kube/index.ts'
 import { openRouterLink } from '../../../adapters/linux/index.ts'
 import { LINK_PREFIXES_ANNOTATION } from '../../../api/index.ts'
 import { OldPrefixTimer } from '../../../control/speaker/announce/index.ts'
@@ -6,7 +7,9 @@ import type { PrefixListener } from '../../../control/speaker/link-prefix/index.
 import type { Task } from '../../../ports/index.ts'
 import type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
 
-export function linkPrefixes({ responder, annotations, clock, log }: SpeakerContext): SpeakerFeature {
+export function linkPrefixes(context: SpeakerContext & { readonly kube: KubeClient }): SpeakerFeature {
+  const { responder, annotations, kube, log } = context
+  const clock = kube.connection.serverClock
   const publish = (text: string | undefined) => annotations.set(LINK_PREFIXES_ANNOTATION, text)
   publish(undefined) // removes the report of the previous process
   let listener: Promise<PrefixListener> | undefined

@@ -123,7 +123,7 @@ test('without speakers the controller withdraws an expired address, and deletes 
 
 const DAY_MS = 86_400_000
 
-for (const machines of [['n1'], ['n2'], ['controller'], ['n1', 'n2', 'controller']])
+for (const machines of [['n1'], ['n2'], ['controller'], ['API server'], ['n1', 'n2', 'controller']])
   for (const days of [1, -1]) {
     const step = ({ clockOffsetsMs }: DhcpSetup) => machines.map(name => clockOffsetsMs.set(name, days * DAY_MS))
 
@@ -168,6 +168,36 @@ test('after a step of the clock, as when a machine resumes, the lease is renewed
   setup.clock.jump(DAY_MS)
   await setup.run(60)
   assert.ok(Date.parse(setup.leases[0]!.status!.expiresAt!) > setup.clock.now())
+})
+
+test('a speaker that starts with a wrong clock keeps the address until the lease ends, without the server', async () => {
+  const setup = new DhcpSetup()
+  for (const node of ['n1', 'n2']) setup.clockOffsetsMs.set(node, -DAY_MS)
+  await withWeb(setup)
+  setup.server.isUp = false
+  await setup.run(100)
+  for (const node of ['n1', 'n2']) {
+    await setup.stopSpeaker(node)
+    setup.clockOffsetsMs.set(node, DAY_MS)
+    setup.startSpeaker(node)
+  }
+  await setup.run(490)
+  assert.deepEqual([setup.addresses, announcers(setup, TOP)], [{ 'shop/web': TOP }, ['n1', 'n2']])
+  await setup.run(20)
+  assert.deepEqual(announcers(setup, TOP), [])
+})
+
+test("steps of the API server's clock cause one renewal a minute at most, which stores its times", async () => {
+  const setup = await withWeb()
+  const before = setup.sent.length
+  for (let step = 1; step <= 100; step++) {
+    setup.clockOffsetsMs.set('API server', step * DAY_MS)
+    const [lease] = setup.leases
+    setup.kube.put(dhcpLeases, { ...lease!, metadata: { ...lease!.metadata, labels: { step: String(step) } } })
+    await setup.run(1)
+  }
+  assert.ok(setup.sent.length - before <= 2 * setup.speakers.size)
+  assert.ok(Date.parse(setup.leases[0]!.status!.expiresAt!) > setup.clock.now() + DAY_MS)
 })
 
 test('a server with a wider range is asked for an address of the pool', async () => {

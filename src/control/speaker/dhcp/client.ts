@@ -35,6 +35,8 @@ import type { Heard, Segment } from './segment.ts'
 export interface ClientOptions {
   readonly node: string
   readonly clock: Clock
+  /** The API server's clock, which the stored times go by. */
+  readonly serverClock: Clock
   readonly random: Random
   readonly log: Logger
   readonly pacer: Pacer
@@ -46,10 +48,12 @@ export interface ClientOptions {
   changed(client: LeaseClient): void
 }
 
-/** A step of the wall clock is noticed after this time. */
+/** A step of a wall clock is noticed after this time. */
 const MAX_SLEEP_MS = 60_000
 /** A smaller step does not matter to a lease. */
 const MIN_STEP_MS = 10_000
+/** API servers with different clocks can make every write look like another step. */
+const MIN_STEP_INTERVAL_MS = 60_000
 
 export class LeaseClient {
   readonly #options: ClientOptions
@@ -59,8 +63,9 @@ export class LeaseClient {
   #lease: DhcpLease
   /** The binding of the stored lease, in this process's time. */
   #stored: Binding | undefined
-  /** The wall clock minus the monotonic one, when the last step was noticed. */
-  #wallOffsetMs: number
+  /** This node's and the API server's wall clock minus the monotonic one, when the last step was noticed. */
+  #wallOffsetsMs: readonly number[]
+  #steppedAt = Number.NEGATIVE_INFINITY
   /** When the stored lease changed last. */
   #storedAt: number
   #state: State = IDLE
@@ -76,10 +81,11 @@ export class LeaseClient {
     this.#options = options
     this.#lease = lease
     this.#storedAt = options.clock.monotonic()
-    this.#wallOffsetMs = wallOffsetMsOf(options.clock)
-    // Only the wall clock can tell the age of a binding from before this process. The next renewal mends an error.
+    this.#wallOffsetsMs = [options.clock, options.serverClock].map(wallOffsetMsOf)
+    // Only a wall clock can tell the age of a binding from before this process. The next renewal mends an error.
     const { binding } = lease
-    this.#stored = binding && withRenewalAt(binding, Math.min(this.#storedAt, binding.renewedAt - this.#wallOffsetMs))
+    const offsetMs = wallOffsetMsOf(options.serverClock)
+    this.#stored = binding && withRenewalAt(binding, Math.min(this.#storedAt, binding.renewedAt - offsetMs))
     this.#share = options.random.next()
     this.#alarm = new Alarm(options.clock, () => this.sync())
   }
@@ -126,13 +132,13 @@ export class LeaseClient {
 
   /** What this node knows better than the stored status. Undefined: nothing. */
   get statusToWrite(): LeaseStatus | undefined {
-    const { node, clock } = this.#options
+    const { node, clock, serverClock } = this.#options
     const { binding: stored, previous, problem, release } = this.#lease
     const own = this.#ownBinding
     if (release) return this.#release === 'sent' && stored !== undefined ? { node } : undefined
     if (this.#lost !== undefined) return { node, previous: this.#lost.binding.address, problem: this.#lost.problem }
     if (own !== undefined && own === this.#unstored)
-      return { node, binding: withRenewalAt(own, own.renewedAt + wallOffsetMsOf(clock)) }
+      return { node, binding: withRenewalAt(own, own.renewedAt + wallOffsetMsOf(serverClock)) }
     if (own !== undefined && stored !== undefined && problem === undefined && clock.monotonic() >= overdueAt(own))
       return {
         node: this.#lease.node,
@@ -220,13 +226,16 @@ export class LeaseClient {
   }
 
   /**
-   * The monotonic clock stands still while a machine is suspended, so the lease may be older than it seems. The renewal
-   * also stores times that fit the new clock.
+   * The monotonic clock stands still while a machine is suspended, so the lease may be older than it seems. After a step
+   * of the API server's clock, the renewal stores times that fit it.
    */
   #renewAfterClockStep(): void {
-    const offsetMs = wallOffsetMsOf(this.#options.clock)
-    if (Math.abs(offsetMs - this.#wallOffsetMs) < MIN_STEP_MS) return
-    this.#wallOffsetMs = offsetMs
+    const { clock, serverClock } = this.#options
+    const offsetsMs = [clock, serverClock].map(wallOffsetMsOf)
+    const hasStepped = offsetsMs.some((ms, index) => Math.abs(ms - this.#wallOffsetsMs[index]!) >= MIN_STEP_MS)
+    if (!hasStepped || clock.monotonic() < this.#steppedAt + MIN_STEP_INTERVAL_MS) return
+    this.#wallOffsetsMs = offsetsMs
+    this.#steppedAt = clock.monotonic()
     if (this.#state.at === 'bound' && !this.#lease.release) this.#step({ kind: 'timeout' })
   }
 

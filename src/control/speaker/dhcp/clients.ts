@@ -34,6 +34,7 @@ export interface DhcpClientsOptions extends SegmentOptions {
   readonly nodes: Informer<NodeResource>
   readonly interfaces: Interfaces
   readonly membership: Members & SpeakerLookup
+  readonly serverClock: ClientOptions['serverClock']
   readonly random: Random
   /** The pools in force. */
   pools(): readonly Pool[]
