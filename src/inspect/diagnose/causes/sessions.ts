@@ -91,11 +91,11 @@ function withAddress(spec: Session['spec'], { address = '' }: SessionView): Sess
   return parseAddress(splitZone(address).address) === undefined ? spec : { ...spec, peerAddress: address }
 }
 
-export function sessionsOfNode(subject: NodeSubject): Session[] {
-  return (stateOf(subject)?.bgp.neighbors ?? []).map(one => sessionOf(subject.name, one, subject))
-}
-
-export function sessionsOfPeer(subject: PeerSubject): Session[] {
+/** Those that carry the Service, those of the node, or those with the peer. */
+export function sessionsOf(subject: ServiceSubject | NodeSubject | PeerSubject): Session[] {
+  if ('service' in subject) return sessionsOfService(subject)
+  if (!('nodes' in subject))
+    return stateOf(subject)?.bgp.neighbors.map(one => sessionOf(subject.name, one, subject)) ?? []
   const { name, nodes } = subject
   return nodes.flatMap(({ node, neighbors }) =>
     neighbors instanceof Error
@@ -105,19 +105,7 @@ export function sessionsOfPeer(subject: PeerSubject): Session[] {
 }
 
 function sessionOf(node: string, neighbor: NeighborState, known: Known): Session {
-  const {
-    name: peer,
-    address,
-    port,
-    state,
-    missing,
-    lastClose,
-    cause,
-    notification,
-    notifiedBy,
-    mayBeOld,
-    bfd,
-  } = neighbor
+  const { name: peer, address, port, state, cause, notification, notifiedBy, mayBeOld, bfd } = neighbor
   return withFrr(
     {
       node,
@@ -125,7 +113,7 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
       address,
       name: `on ${node}, the session with ${peer} (${address} port ${port})`,
       state,
-      why: missing ?? lastClose?.reason,
+      why: neighbor.missing ?? neighbor.lastClose?.reason,
       cause,
       notification,
       notifiedBy,
@@ -141,12 +129,8 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
 }
 
 function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: Known) {
-  const {
-    routers = [],
-    bfd = [],
-    reach = [],
-    connected = [],
-  } = clues?.routerTests?.find(one => one.node === node) ?? {}
+  const tests = clues?.routerTests?.find(one => one.node === node)
+  const { routers = [], bfd = [], reach = [], connected = [] } = tests ?? {}
   // The address of an unnumbered peer is the name of its interface.
   const isMeant = (one: BfdTest | RouterTest) =>
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))

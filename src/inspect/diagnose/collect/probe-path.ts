@@ -66,12 +66,9 @@ function merged(first: Probes, second: Probes): Probes {
 
 async function testFromNodes(round: Round, isGentle: boolean): Promise<Probes> {
   const { subject, speakers } = round
-  const {
-    answers: { views, silent },
-    cluster: { snapshot },
-    client,
-    clues,
-  } = subject
+  const { client, clues } = subject
+  const { views, silent } = subject.answers
+  const { snapshot } = subject.cluster
   const probers = probersFor(views, endpointNodes(subject))
   await round.start(probers)
   const interfaces = namedInterfaces(views)?.join(',')
@@ -134,11 +131,8 @@ function gentleConnections(isFirst: boolean, subject: Tests): string {
 }
 
 async function sendOverLink(from: string, routes: readonly ClientRoute[], limits: PacketQuery, round: Round) {
-  const {
-    attempts = [],
-    series = [],
-    unresolved = [],
-  } = await round.send(from, { ...limits, via: routes.map(({ via }) => via).join(',') })
+  const sent = await round.send(from, { ...limits, via: routes.map(({ via }) => via).join(',') })
+  const { attempts = [], series = [], unresolved = [] } = sent
   const routeBy = (via: string | undefined) => ({ from, ...routes.find(route => route.via === via)! })
   return {
     attempts: attempts.map(one => ({ ...one, ...routeBy(one.via) })),
@@ -152,11 +146,8 @@ async function sendOverLink(from: string, routes: readonly ClientRoute[], limits
 
 /** Adds what becomes of packets in the name of the client or the gateway, and of pings to them. */
 async function testFromOutside(round: Round, probes: Probes): Promise<Probes> {
-  const {
-    client,
-    answers: { views, silent },
-    cluster,
-  } = round.subject
+  const { client, cluster } = round.subject
+  const { views, silent } = round.subject.answers
   const announcing = announcingNodes(round.subject)
   const tracers = await round.start(probes.answers.map(({ node }) => node))
   const senders = probes.answers.filter(({ node }) => tracers.includes(node) && announcing.includes(node))

@@ -1,8 +1,8 @@
 /** Problems of BFD. BGP comes up without it too, but then the router notices a dead node only after the hold time. */
 import type { Cluster } from '../../../source/index.ts'
-import { detailsOf, type Session, sessionsOfNode, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
+import { detailsOf, type Session, sessionsOf } from '../../causes/sessions.ts'
 import { type Fault, type Finding, quoted, warn } from '../../finding.ts'
-import { defineProblems, type Problem } from '../../problem.ts'
+import { defineProblems, type Subjects } from '../../problem.ts'
 
 export const BFD = defineProblems([
   {
@@ -13,17 +13,15 @@ export const BFD = defineProblems([
       const { name, bfdLowTtl, spec } = session
       if (bfdLowTtl === undefined) return []
       const { ttl, least } = bfdLowTtl
-      return [
-        warn(`${name} has no BFD`, {
-          cause: `the router's packets arrive with TTL ${ttl}, below the minimum of ${least}`,
-          ...detailsOf(session),
-          fix: spec.ebgpMultiHop
-            ? `lower spec.minimumTtl of BFDProfile ${spec.bfdProfile} from ` +
-              `${least} to ${ttl}, or let the router send with TTL 255`
-            : `let the router send with TTL 255; if it is several hops away, ` +
-              `set spec.ebgpMultiHop in BGPPeer ${session.peer}`,
-        }),
-      ]
+      return warn(`${name} has no BFD`, {
+        cause: `the router's packets arrive with TTL ${ttl}, below the minimum of ${least}`,
+        ...detailsOf(session),
+        fix: spec.ebgpMultiHop
+          ? `lower spec.minimumTtl of BFDProfile ${spec.bfdProfile} from ` +
+            `${least} to ${ttl}, or let the router send with TTL 255`
+          : `let the router send with TTL 255; if it is several hops away, ` +
+            `set spec.ebgpMultiHop in BGPPeer ${session.peer}`,
+      })
     }),
   },
   {
@@ -35,12 +33,10 @@ export const BFD = defineProblems([
       const { name, state, bfd = 'up', bfdLowTtl } = session
       if (state !== 'established' || bfd === 'up' || bfdLowTtl !== undefined) return []
       if (isStarting(session)) return []
-      return [
-        warn(`${name} is up, but BFD is ${bfd}`, {
-          ...detailsOf(session),
-          ...(faultOfNode(session) ?? whyNoBfd(session, cluster)),
-        }),
-      ]
+      return warn(`${name} is up, but BFD is ${bfd}`, {
+        ...detailsOf(session),
+        ...(faultOfNode(session) ?? whyNoBfd(session, cluster)),
+      })
     }),
   },
   {
@@ -49,7 +45,7 @@ export const BFD = defineProblems([
     seen: 'three sessions in a row have ended for the same reason, each within 15 s',
     affects: ['bgp-advertise'],
     service: subject =>
-      sessionsOfService(subject).flatMap(session => {
+      sessionsOf(subject).flatMap(session => {
         const { name, flaps, test } = session
         // A router that no longer answers at all has another cause.
         if (flaps === undefined || (test !== undefined && test.answer !== 'open')) return []
@@ -141,12 +137,8 @@ function profileOf({ bfdProfile }: Session['spec'], { snapshot }: Cluster) {
   return snapshot.bfdProfiles?.find(({ metadata }) => metadata.name === bfdProfile)?.spec ?? {}
 }
 
-function inEverySession(
-  find: (session: Session, cluster: Cluster) => Finding[],
-): Pick<Problem, 'service' | 'node' | 'peer'> {
-  return {
-    service: subject => sessionsOfService(subject).flatMap(one => find(one, subject.cluster)),
-    node: subject => sessionsOfNode(subject).flatMap(one => find(one, subject.cluster)),
-    peer: subject => sessionsOfPeer(subject).flatMap(one => find(one, subject.cluster)),
-  }
+function inEverySession(find: (session: Session, cluster: Cluster) => Finding | []) {
+  const inAll = (subject: Subjects['service' | 'node' | 'peer']) =>
+    sessionsOf(subject).flatMap(one => find(one, subject.cluster))
+  return { service: inAll, node: inAll, peer: inAll }
 }

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../source/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { familyOf, report, takes, unrouted } from '../../causes/routes.ts'
 import { missedNodes, wantedAndFound } from '../../causes/selectors.ts'
-import { advertising, sessionsOfPeer, sessionsOfService, specOf } from '../../causes/sessions.ts'
+import { advertising, sessionsOf, sessionsOfService, specOf } from '../../causes/sessions.ts'
 import { type Details, fail } from '../../finding.ts'
 import { defineProblems } from '../../problem.ts'
 
@@ -28,7 +28,7 @@ export const PEERS = defineProblems([
     peer(subject) {
       const { name, cluster, nodes } = subject
       const haveAllAnswered = nodes.length > 0 && !nodes.some(({ neighbors }) => neighbors instanceof Error)
-      if (!haveAllAnswered || sessionsOfPeer(subject).length > 0) return undefined
+      if (!haveAllAnswered || sessionsOf(subject).length > 0) return undefined
       const { nodeSelectors = [] } = specOf(name, cluster)
       const summary = 'no node has a session with it'
       if (nodeSelectors.length === 0) {

@@ -1,6 +1,6 @@
 /** Problems of BGP routers, which nodes have tested: they are not there. */
 
-import { isDown, lacksLink, type Session, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
+import { isDown, lacksLink, type Session, sessionsOf } from '../../causes/sessions.ts'
 import { type Finding, warn } from '../../finding.ts'
 import { defineProblems } from '../../problem.ts'
 
@@ -11,8 +11,8 @@ export const ROUTERS = defineProblems([
     seen: 'a session is down, and the peer, or the gateway to it, answers neither a ping nor ARP or NDP',
     isSymptom: true,
     affects: ['bgp-advertise'],
-    service: subject => sessionsOfService(subject).flatMap(missingRouter),
-    peer: subject => sessionsOfPeer(subject).flatMap(missingRouter),
+    service: subject => sessionsOf(subject).flatMap(missingRouter),
+    peer: subject => sessionsOf(subject).flatMap(missingRouter),
   },
 ])
 

@@ -2,15 +2,7 @@
 
 import { counted } from '../../../../core/text/words.ts'
 import { isPartlySent } from '../../causes/routes.ts'
-import {
-  advertising,
-  detailsOf,
-  isDown,
-  type Session,
-  sessionsOfNode,
-  sessionsOfPeer,
-  sessionsOfService,
-} from '../../causes/sessions.ts'
+import { advertising, detailsOf, isDown, type Session, sessionsOf } from '../../causes/sessions.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notQueried, remedyOf } from '../../facts.ts'
 import { type Finding, pass, unknown } from '../../finding.ts'
 import { defineProblems } from '../../problem.ts'
@@ -21,9 +13,9 @@ export const SESSION_STATES = defineProblems([
     check: 'sessions',
     seen: 'frr-k8s does not report a session, or its report may be two minutes old',
     isSymptom: true,
-    service: subject => sessionsOfService(subject).flatMap(notReported),
-    node: subject => sessionsOfNode(subject).flatMap(notReported),
-    peer: subject => sessionsOfPeer(subject).flatMap(notReported),
+    service: subject => sessionsOf(subject).flatMap(notReported),
+    node: subject => sessionsOf(subject).flatMap(notReported),
+    peer: subject => sessionsOf(subject).flatMap(notReported),
   },
   {
     check: 'sessions',
@@ -39,9 +31,9 @@ export const SESSION_STATES = defineProblems([
   },
   {
     check: 'session',
-    node: subject => sessionsOfNode(subject).flatMap(working),
+    node: subject => sessionsOf(subject).flatMap(working),
     peer: subject => [
-      ...sessionsOfPeer(subject).flatMap(working),
+      ...sessionsOf(subject).flatMap(working),
       ...subject.nodes.flatMap(({ node, neighbors }) =>
         neighbors instanceof Error
           ? unknown(`the speaker on ${node} cannot be queried`, {
@@ -56,24 +48,20 @@ export const SESSION_STATES = defineProblems([
   },
 ])
 
-function notReported(session: Session): Finding[] {
+function notReported(session: Session): Finding | [] {
   const { name, state } = session
   if (state === 'established' || isDown(session)) return []
   if (state === 'unknown') {
-    return [
-      unknown(`${name} belongs to frr-k8s, which does not report it`, {
-        ...detailsOf(session),
-        fix: `see that frr-k8s runs on ${session.node}, and read its log`,
-      }),
-    ]
+    return unknown(`${name} belongs to frr-k8s, which does not report it`, {
+      ...detailsOf(session),
+      fix: `see that frr-k8s runs on ${session.node}, and read its log`,
+    })
   }
   const summary = `${name} was not established (${state}) when frr-k8s last looked, which may be two minutes ago`
-  return [
-    unknown(summary, {
-      ...detailsOf(session),
-      fix: 'run vtysh -c "show bgp summary" in the Pod of frr-k8s; unless you give --passive, diagnose tests it too',
-    }),
-  ]
+  return unknown(summary, {
+    ...detailsOf(session),
+    fix: 'run vtysh -c "show bgp summary" in the Pod of frr-k8s; unless you give --passive, diagnose tests it too',
+  })
 }
 
 function working(session: Session): Finding[] {

@@ -3,16 +3,7 @@
 import { stateWord } from '../../../../control/speaker/bgp/index.ts'
 import { report } from '../../causes/routes.ts'
 import { CAUSES, type Down, downFor, NO_CAUSE } from '../../causes/session-causes.ts'
-import {
-  detailsOf,
-  isDown,
-  isStuck,
-  routerName,
-  type Session,
-  sessionsOfNode,
-  sessionsOfPeer,
-  sessionsOfService,
-} from '../../causes/sessions.ts'
+import { detailsOf, isDown, isStuck, routerName, type Session, sessionsOf } from '../../causes/sessions.ts'
 import { type Details, fail, quoted } from '../../finding.ts'
 import { defineProblems, type Problem } from '../../problem.ts'
 
@@ -40,14 +31,14 @@ function sessionProblem<Code extends string>(down: Down<Code>): Problem<Code> {
     // A session with a known cause needs no other, unless its speaker runs with an older BGPPeer.
     stage: down === NO_CAUSE ? 'bgp-advertise' : 'configuration',
     service(subject) {
-      const troubles = among(sessionsOfService(subject), (session, found) => ({
+      const troubles = among(sessionsOf(subject), (session, found) => ({
         node: session.node,
         what: `peer ${routerName(session)} is ${isStuck(session) ? 'stuck' : 'down'}`,
         ...found,
       }))
       return report(troubles, subject)
     },
-    node: subject => among(sessionsOfNode(subject), each),
-    peer: subject => among(sessionsOfPeer(subject), each),
+    node: subject => among(sessionsOf(subject), each),
+    peer: subject => among(sessionsOf(subject), each),
   }
 }

@@ -6,15 +6,7 @@ import { adviceOnUnsentFamily } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'
 import { whyWithheld } from '../../causes/frr-faults.ts'
 import { familyOf, isPartlySent, report, takes } from '../../causes/routes.ts'
-import {
-  detailsOf,
-  isDown,
-  routerName,
-  type Session,
-  sessionsOfNode,
-  sessionsOfPeer,
-  sessionsOfService,
-} from '../../causes/sessions.ts'
+import { detailsOf, isDown, routerName, type Session, sessionsOf, sessionsOfService } from '../../causes/sessions.ts'
 import { type Finding, warn } from '../../finding.ts'
 import { failedWebhookIn } from '../../foreign/error-chains.ts'
 import { defineProblems } from '../../problem.ts'
@@ -39,8 +31,8 @@ export const UNSENT_ROUTES = defineProblems([
       })
       return report(troubles, subject)
     },
-    node: subject => sessionsOfNode(subject).flatMap(partlySent),
-    peer: subject => sessionsOfPeer(subject).flatMap(partlySent),
+    node: subject => sessionsOf(subject).flatMap(partlySent),
+    peer: subject => sessionsOf(subject).flatMap(partlySent),
   },
   {
     code: 'frrWithholdsRoute',
@@ -75,13 +67,11 @@ function missedBy(session: Session): string[] {
   return (session.neighbor?.routes ?? []).flatMap(({ prefix, notSent }) => (notSent ? `${prefix}: ${notSent}` : []))
 }
 
-function partlySent(session: Session): Finding[] {
+function partlySent(session: Session): Finding | [] {
   if (!isPartlySent(session)) return []
   const { prefixesSent, prefixesWanted } = session.neighbor!
-  return [
-    warn(`${session.name} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`, {
-      ...detailsOf(session),
-      evidence: missedBy(session),
-    }),
-  ]
+  return warn(`${session.name} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`, {
+    ...detailsOf(session),
+    evidence: missedBy(session),
+  })
 }

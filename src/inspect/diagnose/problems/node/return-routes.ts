@@ -124,13 +124,10 @@ export const RETURN_ROUTES = defineProblems([
     isSymptom: true,
     service: subject =>
       layer2Nodes(subject).flatMap(owner => {
-        const {
-          from: source,
-          address,
-          abort,
-        } = spoofedReplies(subject).find(
+        const astray = spoofedReplies(subject).find(
           ({ through, abort }) => through === owner && abort && !announcingNodes(subject).includes(abort.node),
-        ) ?? {}
+        )
+        const { from: source, address, abort } = astray ?? {}
         if (abort === undefined) return []
         const summary = `packets from ${source} to ${address} go to ${abort.node}, although ${owner} announces it`
         // With the policy Cluster every node forwards them.
