@@ -40,6 +40,24 @@ export const LAYER2: readonly Fault[] = [
     says: /NDP.*got no answer/,
   },
   {
+    name: 'another node has the MAC of the owner',
+    shows: atOnce,
+    async provoke(scene) {
+      const owner = await scene.ownerOf()
+      const clone = (await scene.othersThan(owner)).at(-1)!
+      const macOf = async (node: string) => (await scene.shell(node, 'ip -brief link show eth0')).split(/\s+/)[2]
+      const forget = async () => {
+        for (const machine of [...scene.nodes, 'client', 'router']) await scene.shell(machine, 'ip neighbor flush all')
+      }
+      const set = 'ip link set eth0 address'
+      const undo = await scene.exec(clone, `${set} ${await macOf(owner)}`, `${set} ${await macOf(clone)}`)
+      await forget()
+      return all(forget, undo)
+    },
+    phase: 'l2-answer',
+    says: /have the same MAC/,
+  },
+  {
     name: 'another host has the address',
     shows: arpAnswers(2),
     provoke: async scene => {

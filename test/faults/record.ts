@@ -10,7 +10,7 @@ import { answeredAmong } from '../../src/inspect/source/index.ts'
 import { changesFrom, GOLDEN, type Recording, recordingOf } from '../../src/testing/inspect/recordings.ts'
 import type { Scene } from './scene.ts'
 
-/** These differ from run to run, or are long, and no diagnosis reads them. */
+/** These differ from run to run, or are long, and the few cases that need one add it. */
 const UNUSED = new Set(
   [
     'uid resourceVersion managedFields creationTimestamp ownerReferences generateName finalizers',

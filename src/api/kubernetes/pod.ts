@@ -56,7 +56,7 @@ interface ContainerStatus {
   ready?: boolean
   restartCount: number
   /** `reason` says why it does not run, e.g. `CrashLoopBackOff`. */
-  state?: { running?: object; waiting?: { reason?: string; message?: string }; terminated?: Ended }
+  state?: { running?: { startedAt?: string }; waiting?: { reason?: string; message?: string }; terminated?: Ended }
   lastState?: { terminated?: Ended }
 }
 

@@ -97,6 +97,14 @@ test('no advice names a flag that the user has given', () => {
   }
 })
 
+test('no advice changes the labels of a node to fit a selector', () => {
+  const advice = NAMES.flatMap(name => diagnosisOf(name).checks.map(({ fix = '' }) => fix))
+  assert.deepEqual(
+    advice.filter(fix => /kubectl label node|label the nodes|(or the|its) labels( of node|:| or)/.test(fix)),
+    [],
+  )
+})
+
 /** The recordings have shorter names than most clusters. */
 function withLongNames(recording: Recording): Recording {
   const text = JSON.stringify(recording)

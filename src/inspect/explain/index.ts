@@ -13,7 +13,7 @@ export {
   staleProcesses,
   unqueriedStates,
 } from './explain.ts'
-export { membersOf, runningOnUnreadyNodes, whyDown } from './members.ts'
+export { membersOf, runningUnready, whyDown } from './members.ts'
 export { nodeAgentsOf } from './node-agents.ts'
 export { needsLayer2In, ONLY_ROUTED, unreachedInSubnet } from './only-routed.ts'
 export { awaitedKeyIn, pullErrorOf } from './pod-start.ts'

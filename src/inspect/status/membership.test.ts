@@ -107,3 +107,17 @@ test('the status of a node that is not ready counts neither after a takeover, no
   assert.deepEqual(takenOver.services[0]!.layer2, ['n1'])
   assert.deepEqual((await withUnreadyOwner(['n1'])).services[0]!.layer2, [])
 })
+
+for (const [state, warnings] of [
+  ['Starting', 0],
+  ['Active', 2],
+] as const)
+  test(`speakers that count only themselves get ${warnings} warnings in the state ${state}`, async () => {
+    const live = clusterWith(2)
+    live.podAnswer = ({ name }) => {
+      const own = name.replace('speaker-', '')
+      return aView(own, { speaker: { state, members: [own] } })
+    }
+    const { problems } = await statusIn(live)
+    assert.equal(problems.filter(({ code }) => code === 'membersUnseen').length, warnings)
+  })

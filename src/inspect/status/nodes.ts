@@ -13,13 +13,13 @@ import { areAnnouncersKnown, type ServiceRow } from './services.ts'
 export interface NodeRow {
   readonly id: string
   readonly address: string
-  /** `down`: the node or its speaker. `unknown`: the Pods cannot be read. */
+  /** `down`: the node or its speaker. `unknown`: the Pods cannot be read, or the speaker is stale. */
   readonly state: 'ready' | 'drained' | 'down' | 'no speaker' | 'unknown'
   /** Of its speaker. */
   readonly version?: string
   /** What its speaker has last reported, if that is isolated or held. */
   readonly speakerState?: string
-  /** Why it cannot announce. */
+  /** Why it cannot announce, or is not ready. */
   readonly problem?: string
   readonly cordoned: boolean
   /** By its label, or by a cordon if its own speaker has `--drain-cordoned`. */
@@ -47,7 +47,7 @@ export function nodeRows(
 ): NodeRow[] {
   const podsByNode = groupBy(podsOf('speaker', cluster.pods), ({ spec }) => spec?.nodeName)
   const sessionsByNode = groupBy(sessions, ({ node }) => node)
-  const { absent, nodes: members } = membersOf(cluster)
+  const { absent, nodes: members, stale } = membersOf(cluster)
   const [layer2, bgp] = [loadsOf(services, 'layer2'), loadsOf(services, 'bgp')]
   const annotations = new Map(cluster.configurationStates?.map(({ metadata }) => [metadata.name, metadata.annotations]))
   const areAddressesUnknown = areUnread(cluster, 'services') || !areAnnouncersKnown(cluster)
@@ -59,6 +59,7 @@ export function nodeRows(
       const missing = members?.has(name) === false ? 'no speaker runs on it' : undefined
       const own = reason?.object?.kind === 'Node' ? reason.message : reason && formatReason(reason)
       const problem = own ?? missing
+      const unready = stale.has(name) ? 'unknown' : 'down'
       const pods = podsByNode.get(name)
       const drained = drainReason(parseNode(node), speakerOptions(pods, flags)) !== undefined
       const version = pods && versionOf(pods[0])
@@ -67,7 +68,7 @@ export function nodeRows(
       const areSessionsUnknown = areUnread(cluster, 'bgppeers') || ownSessions.some(({ state }) => state === 'unknown')
       return {
         id: name,
-        state: reason === undefined ? stateOf(cluster, pods !== undefined, drained) : 'down',
+        state: reason === undefined ? stateOf(cluster, pods !== undefined, drained) : unready,
         ...(version !== undefined && { version }),
         ...(speakerState !== undefined && problem === undefined && { speakerState }),
         address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',

@@ -35,9 +35,14 @@ export async function observe(live: LiveCluster, listing: Promise<Cluster>): Pro
  * only the newest or only the oldest can answer. @throws KubeError, CredentialsError
  */
 export async function queryMembers({ speakers }: LiveCluster, cluster: Cluster): Promise<Answers> {
-  const { absent } = membersOf(cluster)
-  const sample = podsOf('speaker', cluster.pods)
-    .filter(({ spec }) => !absent.has(spec?.nodeName ?? ''))
+  const { absent, stale } = membersOf(cluster)
+  const pods = podsOf('speaker', cluster.pods)
+  const ready = pods.filter(({ spec }) => !absent.has(spec?.nodeName ?? ''))
+  // A speaker that has never been ready may serve all the same, such as the valid part of a configuration.
+  const starting = pods.filter(
+    ({ spec: { nodeName = '' } = {} }) => absent.get(nodeName)?.code === 'podNotReady' && !stale.has(nodeName),
+  )
+  const sample = (ready.length > 0 ? ready : starting)
     .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? -1 : 1))
     .filter((_, index, { length }) => index < SAMPLE || index >= length - SAMPLE)
   return await speakers.withCertificatesOf(cluster).withGrace(GRACE_MS).aboutService(NO_SERVICE, sample)

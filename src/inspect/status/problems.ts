@@ -67,11 +67,12 @@ function ofInstallation({ cluster, clues, answers }: Observed, services: readonl
   // The permission to query speakers is optional, so their silence is no problem.
   const answered = { views: answers?.views ?? [], silent: [] }
   const checks = checkCluster('installation', { cluster, clues, answers: answered, isLive: true })
-  const found = checks.flatMap(check => {
+  const causesFirst = checks.toSorted((a, b) => Number(a.isEffect === true) - Number(b.isEffect === true))
+  const found = causesFirst.flatMap(check => {
     // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
     if (check.check === 'speakers')
       return foundBy(check, 'speakers').map((problem): Found => ({ ...problem, status: 'fail' }))
-    return foundBy(check, check.check === 'node-agent' ? 'speakers' : 'controller')
+    return foundBy(check, ['node-agent', 'api-token'].includes(check.check) ? 'speakers' : 'controller')
   })
   return [...groupBy(found, ({ code }) => code)].map(([code, group]) => {
     const nodes = group.flatMap(problem => problem.nodes ?? [])
@@ -153,7 +154,7 @@ function withoutSessions({ routers, nodes }: Rows, cluster: Cluster): Found[] {
       return {
         ...about,
         summary: `BGPPeer ${id} has no session: its nodeSelectors select no node`,
-        fix: `correct spec.nodeSelectors of BGPPeer ${id}, or label the nodes: it ${missed.first}`,
+        fix: `correct spec.nodeSelectors of BGPPeer ${id}: it ${missed.first}`,
         setting: `BGPPeer ${id} spec.nodeSelectors`,
       }
     })

@@ -11,7 +11,7 @@ import { FAMILY_NAMES, type Family } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'
 import { excerpt } from '../../core/text/excerpt.ts'
-import { membersOf, runningOnUnreadyNodes } from '../explain/index.ts'
+import { membersOf, runningUnready } from '../explain/index.ts'
 import { type Answers, type Cluster, lbClassOf } from '../source/index.ts'
 import type { SessionRow } from './routers.ts'
 import { familyOfText, type NoRoute, SentRoutes } from './routes.ts'
@@ -63,11 +63,12 @@ export function serviceRows(
   lbClass: string | undefined,
 ): ServiceRow[] {
   const { l2Statuses, bgpStatuses } = cluster
-  const { nodes: members, absent } = membersOf(cluster)
-  const isWorking = (node: string) => members?.has(node) ?? true
-  const [layer2, bgp] = [byService(l2Statuses, isWorking), byService(bgpStatuses, isWorking)]
-  // A node that is not ready may be unable to delete its status, so the status counts only until another node has one.
-  const unready = runningOnUnreadyNodes(absent, answers?.views ?? [])
+  const members = membersOf(cluster)
+  const isWorking = (node: string) => members.nodes?.has(node) ?? true
+  const layer2 = byService(l2Statuses, node => isWorking(node) && !members.stale.has(node))
+  const bgp = byService(bgpStatuses, isWorking)
+  // A speaker that is not ready may be unable to delete its status, so that counts only until another node has one.
+  const unready = runningUnready(cluster, answers?.views ?? [])
   const unreadyLayer2 = byService(l2Statuses, node => unready.includes(node))
   const isKnown = areAnnouncersKnown(cluster)
   const routes = new SentRoutes(cluster, sessions)

@@ -3,10 +3,14 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { eventually } from '../../framework/eventually.ts'
 import {
+  addressesOf,
   apply,
+  configure,
   emptyCluster,
+  kubectl,
   metallbctl,
   NAMESPACE,
+  plan,
   reach,
   rolledOut,
   shell,
@@ -15,8 +19,9 @@ import { commandsOf, startRouter } from '../../framework/kubernetes/installation
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { Load } from '../../framework/traffic/load.ts'
-import { needsUpstream, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
-import { serviceYaml } from '../../framework/workloads/index.ts'
+import { until } from '../../framework/until.ts'
+import { needsUpstream, needsUpstreamRelease, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
+import { layer2Yaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 
 const ROUTED = '203.0.113.1'
 const GRANT = commandsOf('docs/guide/switch.md', 'Replace only the images')[0]!.trim()
@@ -69,5 +74,27 @@ describe("upstream's manifest with our images", needsUpstream(), () => {
     await apply(OLD_LEASE)
     assert.match(await outputOf('status', 0), /Lease metallb-controller is left over/)
     await outputOf('diagnose service default/web', 0)
+  })
+})
+
+describe("the manifest of upstream's 0.14 with our images", needsUpstreamRelease('0.14.9'), () => {
+  before(async () => {
+    await emptyCluster()
+    await apply(withOurImages(readUpstream('metallb-native.yaml', '0.14.9')))
+    await rolledOut()
+    await configure(layer2Yaml('lan', '192.168.10.200-192.168.10.210') + serviceYaml('web', 'web') + webServers('web'))
+    await reach((await addressesOf('web'))[0]!)
+  })
+
+  test('diagnose does not take the kinds that it lacks for a lost API server', async () => {
+    // A speaker first makes sure that the refusal lasts. It falls back for two kinds and for the watch of Pods.
+    const fallbacks = async () => {
+      const logs = await kubectl('logs', '--selector=component=speaker', '--tail=-1')
+      return logs.split('\n').filter(line => /"fallback":true.*"op":"watch"/.test(line)).length
+    }
+    await until(async () => (await fallbacks()) >= 3 * plan.nodes.length, 'the speakers to work without them')
+    const output = await outputOf('diagnose service default/web', 2)
+    assert.match(output, /cannot be queried/)
+    assert.doesNotMatch(output, /learns of no changes|list or watch failed/)
   })
 })

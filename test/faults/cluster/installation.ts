@@ -1,11 +1,17 @@
 /** Pods of MetalLB that do not start or do not work. */
 
+import assert from 'node:assert/strict'
+import { generateKeyPairSync } from 'node:crypto'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { selfSigned } from '../../../src/adapters/http/index.ts'
-import { kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { kubectl, metallbctl, podsOf, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
+import { machine } from '../../framework/kubernetes/machine.ts'
+import { until } from '../../framework/until.ts'
 import type { Fault } from '../fault.ts'
 import { document, service } from '../objects.ts'
 import { all } from '../scene.ts'
-import { atOnce, inTurn, kubectlShows, newClientFails, requestFails } from '../symptoms.ts'
+import { answers, atOnce, inTurn, kubectlShows, newClientFails, requestFails } from '../symptoms.ts'
 import {
   change,
   changeController,
@@ -34,6 +40,28 @@ function withAuthority(name: string): object {
     volumes: [{ name: 'account', projected: { sources } }],
     containers: [{ name: 'controller', volumeMounts: [mount] }],
   }
+}
+
+/** As in a renewal of all certificates: the tokens that the Pods have are no longer valid. */
+async function replaceSigningKey(): Promise<void> {
+  const server = machine('node1')
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+  writeFileSync(join(server.dir, 'accounts.key'), privateKey.export({ type: 'pkcs1', format: 'pem' }))
+  await server.kill(/^kube-(apiserver|controller-manager) /)
+  await server.startDaemons()
+}
+
+async function noSpeakerIsReady(): Promise<void> {
+  const areUnready = async () => (await podsOf('speaker')).every(({ status }) => !status?.containerStatuses?.[0]?.ready)
+  await until(areUnready, 'the speakers to be unready')
+}
+
+const RESTART = 'kubectl -n metallb-system rollout restart deployment/controller daemonset/speaker'
+
+async function statusShowsStaleSpeakers(): Promise<void> {
+  const output = (await metallbctl('status')).stdout.replace(/\s+/g, ' ')
+  assert.match(output, /Services (\d+)\/\1 announced.* they serve their last state/)
+  assert.ok(output.includes(RESTART), output)
 }
 
 export const INSTALLATION: readonly Fault[] = [
@@ -182,5 +210,15 @@ export const INSTALLATION: readonly Fault[] = [
       }),
     shows: podsShow('speaker', /CrashLoopBackOff/),
     says: /livenessProbe.*7472/,
+  },
+  {
+    name: 'the API server refuses the tokens of the running Pods',
+    async provoke() {
+      await replaceSigningKey()
+      return () => shell(RESTART).then(rolledOut)
+    },
+    shows: inTurn(noSpeakerIsReady, answers, statusShowsStaleSpeakers),
+    says: /401 Unauthorized.* they serve their last state/,
+    advises: new RegExp(RESTART),
   },
 ]

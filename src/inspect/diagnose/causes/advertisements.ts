@@ -89,7 +89,7 @@ export function whyNotSelected(subject: ServiceSubject): Details | undefined {
     const missed = missedNodes(spec.nodeSelectors, cluster)
     return {
       cause: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
-      fix: `correct the selector or the labels: it ${missed.all}`,
+      fix: `correct the selector: it ${missed.all}`,
       setting: `${name} spec.nodeSelectors`,
     }
   }

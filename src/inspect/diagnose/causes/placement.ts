@@ -70,13 +70,11 @@ function whyUnselected(placement: Placement, node: NodeResource, owner?: string)
     `${owner ? `the ${field} of ${owner}` : `the speakers' ${field}`} wants ${wanted}, ` +
     `and ${name} has ${foundUnder(keys, labels)}`
   const [key, value] = Object.entries(placement.nodeSelector ?? {}).find(([key, value]) => labels[key] !== value) ?? []
+  // Labels say what a node is, such as its system or its zone. They are not changed for the sake of a Pod.
   if (key !== undefined)
     return {
       cause: wants('nodeSelector', `${key}=${value}`, [key]),
-      // A role says what a node is, and is not given to it for the sake of a Pod.
-      fix: key.startsWith('node-role.kubernetes.io/')
-        ? `change nodeSelector of ${owner ?? SPEAKERS}`
-        : `change nodeSelector of ${owner ?? SPEAKERS}, or run kubectl label node ${name} ${key}=${value} --overwrite`,
+      fix: `change nodeSelector of ${owner ?? SPEAKERS}`,
     }
   // Comparisons of numbers are not evaluated.
   const terms = termsOf(placement).map(({ matchExpressions = [] }) => ({
@@ -85,7 +83,7 @@ function whyUnselected(placement: Placement, node: NodeResource, owner?: string)
   if (terms.length === 0 || terms.some(term => selectorMatches(term, labels))) return undefined
   return {
     cause: wants('nodeAffinity', terms.map(formatSelector).join(' or '), keysOf(terms)),
-    fix: `change affinity.nodeAffinity of ${owner ?? SPEAKERS}, or the labels of ${name}`,
+    fix: `change affinity.nodeAffinity of ${owner ?? SPEAKERS}`,
   }
 }
 

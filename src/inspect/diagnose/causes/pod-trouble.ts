@@ -131,7 +131,7 @@ function ofScheduler({ pod, name, cluster }: PodFacts): PodTrouble | undefined {
 }
 
 /** What has to be changed, since a Pod's spec cannot be. A Deployment adds the hash of its template to its name. */
-function ownerOf({ metadata: { name, labels = {}, ownerReferences: [owner] = [] } }: PodResource): string {
+export function ownerOf({ metadata: { name, labels = {}, ownerReferences: [owner] = [] } }: PodResource): string {
   const hash = `-${labels['pod-template-hash']}`
   if (owner?.name.endsWith(hash)) return `Deployment ${owner.name.slice(0, -hash.length)}`
   return owner === undefined ? `Pod ${name}` : `${owner.kind} ${owner.name}`

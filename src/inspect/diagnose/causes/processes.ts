@@ -1,26 +1,17 @@
 /** Which processes of MetalLB run, and what they complain about. */
-import type { PodResource } from '../../../api/index.ts'
 import { differences, generationsOf } from '../../../control/shared/config/index.ts'
 import type { ConfigStatus } from '../../../speaker-api/index.ts'
-import { membersOf, runningOnUnreadyNodes } from '../../explain/index.ts'
+import { membersOf, runningUnready } from '../../explain/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import type { LoggedError } from '../evidence.ts'
 import { errorsLoggedBy, type Gathered, type Known, namespaceOf, unreadAmong } from '../facts.ts'
 
-/** Nodes whose speaker runs: it answers, other speakers hear it, or Kubernetes says that its container is ready. */
+/** Nodes whose speaker runs, ready or not. */
 export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
   const { absent } = membersOf(cluster)
-  const heard = [...views.map(({ node }) => node), ...runningOnUnreadyNodes(absent, views)]
-  const isRunning = ({ spec: { nodeName = '' } = {}, status }: PodResource) =>
-    !absent.has(nodeName) ||
-    heard.includes(nodeName) ||
-    (absent.get(nodeName)?.code === 'podNotReady' && containerIsReady('speaker', status) === true)
-  return [...new Set(podsOf('speaker', cluster.pods).flatMap(pod => (isRunning(pod) && pod.spec?.nodeName) || []))]
-}
-
-/** Undefined if the Pod has no such container. */
-export function containerIsReady(container: string, status: PodResource['status']): boolean | undefined {
-  return status?.containerStatuses?.find(({ name }) => name === container)?.ready
+  const unready = runningUnready(cluster, views)
+  const placed = new Set(podsOf('speaker', cluster.pods).flatMap(({ spec }) => spec?.nodeName || []))
+  return [...placed].filter(node => !absent.has(node) || unready.includes(node))
 }
 
 export function controllerComplaints({ cluster, clues }: Known): LoggedError[] {

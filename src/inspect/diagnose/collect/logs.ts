@@ -21,7 +21,7 @@ export async function logOf(pod: PodResource, live: Reading): Promise<LogLine[]>
   if (container === undefined) return []
   const hasCrashed = container.state?.waiting !== undefined && container.restartCount > 0
   const lines = await linesOf(pod, container.name, `previous=${hasCrashed}`, live)
-  const entries = lines.map(entryOf)
+  const entries = lastingIn(lines)
   const waits = hasCrashed || container.state?.terminated ? [] : waitsIn(entries)
   const complaints = waits.length > 0 ? waits : entries.flatMap(entry => complaintIn(entry) ?? [])
   if (complaints.length > 0) return lastOf(complaints)
@@ -31,10 +31,10 @@ export async function logOf(pod: PodResource, live: Reading): Promise<LogLine[]>
 }
 
 /** What keeps a running process from being ready. Whatever else it logs meanwhile does not keep it waiting. */
-function waitsIn(entries: readonly (Entry | undefined)[]): LoggedError[] {
-  const failed = entries.filter(entry => entry?.op === 'watch' || entry?.op === 'startup')
+function waitsIn(entries: readonly Entry[]): LoggedError[] {
+  const failed = entries.filter(entry => entry.op === 'watch' || entry.op === 'startup')
   const complaints = failed.flatMap(entry => complaintIn(entry) ?? [])
-  const { reason } = entries.findLast(entry => entry?.op === 'readyz') ?? {}
+  const { reason } = entries.findLast(entry => entry.op === 'readyz') ?? {}
   return complaints.length > 0 || typeof reason !== 'string'
     ? complaints
     : [{ msg: 'not ready', error: oneLine(reason) }]
@@ -47,7 +47,7 @@ const RECENT_SECONDS = MAX_LOG_PAUSE_MS / 1000 + 120
  * A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. If it
  * lacks the permission to ask, it logs only a warning: the API server has answered then.
  */
-function failsWithApiServer({ op, level }: Entry = {}): boolean {
+function failsWithApiServer({ op, level }: Entry): boolean {
   return op === 'watch' || op === 'leaderElection' || (op === 'authorizeScrape' && level === 'error')
 }
 
@@ -58,21 +58,27 @@ export async function complaintsOf(
   service: ObjectMeta | undefined,
   live: Reading,
 ): Promise<LoggedError[]> {
-  const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
-  const lasting = entries.filter((entry, index) => !entries.slice(index).some(later => isRecoveryFrom(entry, later)))
+  const lasting = lastingIn(await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live))
   const general = lasting.filter(entry => failsWithApiServer(entry))
   const own = component === 'controller' && service ? lasting.filter(entry => isAbout(entry, service)) : []
   return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
 }
 
+/** The entries without those that the process has got over, or has found another way for (`fallback`). */
+function lastingIn(lines: readonly string[]): Entry[] {
+  const entries = lines.map(entryOf).filter(entry => entry !== undefined)
+  return entries.filter((entry, index) => !entries.slice(index).some(later => isRecoveryFrom(entry, later)))
+}
+
 /** Up to 0.3.0 only a watch logs when it works again, and without the field `recovered`. */
-function isRecoveryFrom(complaint: Entry = {}, later: Entry = {}): boolean {
-  const isRecovery = later.recovered === true || (later.op === 'watch' && later.level === 'info')
+function isRecoveryFrom(complaint: Entry, later: Entry): boolean {
+  const isRecovery =
+    later.recovered === true || later.fallback === true || (later.op === 'watch' && later.level === 'info')
   return isRecovery && ['op', 'resource', 'service'].every(field => later[field] === complaint[field])
 }
 
 /** What was logged before its creation is about an earlier Service of the same name. */
-function isAbout({ service, ts, error }: Entry = {}, metadata: ObjectMeta): boolean {
+function isAbout({ service, ts, error }: Entry, metadata: ObjectMeta): boolean {
   // A missing permission is logged for only one of the Services that it concerns.
   if (service !== undefined && deniedActionIn(String(error)) !== undefined) return true
   // Times of RFC 3339 in UTC sort as text. Kubernetes writes whole seconds.
@@ -103,9 +109,9 @@ function entryOf(line: string): Entry | undefined {
   }
 }
 
-/** What a process tries again and again it logs only as a warning. With `fallback` it has found another way. */
-function complaintIn({ level, msg, error, resource, fallback }: Entry = {}): LoggedError | undefined {
-  const isComplaint = level === 'error' || (level === 'warn' && error !== undefined && !fallback)
+/** What a process tries again and again it logs only as a warning. */
+function complaintIn({ level, msg, error, resource }: Entry): LoggedError | undefined {
+  const isComplaint = level === 'error' || (level === 'warn' && error !== undefined)
   const what = typeof resource === 'string' ? `${msg} for ${resource}` : msg
   if (!isComplaint) return undefined
   return {

@@ -140,6 +140,20 @@ test('logs of ready Pods are read for a Service without address, and for a silen
   )
 })
 
+test('a kind that the speaker works without is no complaint, whether its Pod is ready or not', async () => {
+  const entry = (resource: string, msg: string, more = {}) =>
+    JSON.stringify({ level: 'warn', op: 'watch', resource, error: `${resource} is forbidden`, msg, ...more })
+  const log = [
+    entry('nodes', 'list or watch failed'),
+    entry('servicebgpstatuses', 'list or watch failed'),
+    entry('servicebgpstatuses', 'no CRD for this kind, or no permission to list it', { fallback: true }),
+  ].join('\n')
+  const speaker = speakerWith({ state: { running: {} } })
+  const expected = [{ msg: 'list or watch failed for nodes', error: 'nodes is forbidden' }]
+  assert.deepEqual(await complaintsOf(speaker, 'speaker', undefined, reading({}, log)), expected)
+  assert.deepEqual(await logOf(speaker, reading({}, log)), expected)
+})
+
 test('a memberlist address counts as lost until it is restored or the speaker restarts', async () => {
   const later = { a: 'Unhealthy', b: 'memberlistAddressRestored', c: 'Started' }
   const events = Object.entries(later).flatMap(([name, reason]) => [

@@ -2,8 +2,13 @@
 
 type Remedy = readonly [pattern: RegExp, advice: (...values: string[]) => string]
 
+/** The API server's answer to a token that it does not accept. */
+export const UNAUTHORIZED = /\/apis?\/\S+: Unauthorized$/
+export const NEW_TOKENS = 'see that the ServiceAccount exists, and replace the Pods, which gives them new tokens'
+
 /** The first that fits counts. The groups of the pattern are the values in the advice. */
 const REMEDIES: readonly Remedy[] = [
+  [UNAUTHORIZED, () => `${NEW_TOKENS}: kubectl rollout restart`],
   [
     /User "(.*?)" cannot (\w+) resource "(.*?)"/,
     (user, verb, resource) => `let a Role or ClusterRole that is bound to ${user} allow "${verb}" for ${resource}`,

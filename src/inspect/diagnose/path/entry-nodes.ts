@@ -20,6 +20,14 @@ export function entries(subject: Tests): ProbeAnswer[] {
     })
 }
 
+/** The interface of each tested node in the subnet of the address. */
+export function interfacesOnLink({ probes }: Tests) {
+  return (probes?.answers ?? []).flatMap(({ node, neighbors, interfaces }) => {
+    const on = neighbors.find(({ onLink }) => onLink)?.interface
+    return interfaces.filter(({ name }) => name === on).map(link => ({ ...link, node }))
+  })
+}
+
 export type NodeReach = Reach & { readonly node: string }
 
 /** The routes of all nodes to `--client`, or else their default routes. */

@@ -3,6 +3,7 @@ import { groupBy } from '../../../core/collections/sets.ts'
 import { MTU_ADVICE } from '../causes/advice.ts'
 import type { Tests } from '../facts.ts'
 import type { Details } from '../finding.ts'
+import { interfacesOnLink } from './entry-nodes.ts'
 import type { Loss } from './model.ts'
 
 export function aboutSizes({ passes, loses }: Loss, subject: Tests): Details {
@@ -14,14 +15,10 @@ export function aboutSizes({ passes, loses }: Loss, subject: Tests): Details {
 }
 
 /** A node with a larger MTU sends packets that the others drop: small requests work, and large answers stop. */
-export function differingMtus({ probes }: Tests): string | undefined {
-  const onLink = (probes?.answers ?? []).flatMap(({ node, neighbors, interfaces }) => {
-    const on = neighbors.find(({ onLink }) => onLink)?.interface
-    const mtu = interfaces.find(({ name }) => name === on)?.mtu
-    return mtu === undefined ? [] : { mtu, name: `${on} of ${node}` }
-  })
-  const sizes = [...groupBy(onLink, ({ mtu }) => mtu)].map(
-    ([mtu, group]) => `${mtu} on ${group.map(({ name }) => name).join(', ')}`,
+export function differingMtus(subject: Tests): string | undefined {
+  const known = interfacesOnLink(subject).filter(({ mtu }) => mtu !== undefined)
+  const sizes = [...groupBy(known, ({ mtu }) => mtu)].map(
+    ([mtu, group]) => `${mtu} on ${group.map(({ name, node }) => `${name} of ${node}`).join(', ')}`,
   )
   return sizes.length < 2 ? undefined : sizes.join('; ')
 }

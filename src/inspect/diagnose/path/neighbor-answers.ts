@@ -22,10 +22,14 @@ export function resolutionsIn(subject: Tests): Resolution[] {
   const owners = layer2Nodes(subject)
   const { answers = [] } = subject.probes ?? {}
   if (owners.length === 0) return []
-  const holderOf = (mac: string) => answers.find(({ interfaces }) => interfaces.some(link => link.mac === mac))?.node
+  // Cloned nodes may have one MAC. An answer from it is then the owner's, whichever of them a speaker has named.
+  const holderOf = (mac: string, named?: string) => {
+    const holders = answers.flatMap(({ node, interfaces }) => (interfaces.some(link => link.mac === mac) ? node : []))
+    return holders.find(node => owners.includes(node)) ?? named ?? holders[0]
+  }
   const asked = answers.flatMap(({ node, neighbors }) => neighbors.map(found => ({ ...found, node })))
   return [...groupBy(asked, ({ ip }) => ip)].map(([ip, all]) => {
-    const hosts = all.flatMap(request => request.answers).map(({ mac, node = holderOf(mac) }) => [mac, node] as const)
+    const hosts = all.flatMap(request => request.answers).map(({ mac, node }) => [mac, holderOf(mac, node)] as const)
     const isOnLink = all.some(({ onLink }) => onLink)
     const named = namedInterfaces(subject.answers.views)
     const meant = all.filter(request => (isOnLink ? request.onLink : (named?.includes(request.interface) ?? true)))

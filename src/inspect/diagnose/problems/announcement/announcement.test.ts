@@ -157,7 +157,7 @@ testPhase('announcement', [
     'an excluded control plane is not the cause if the advertisement selects no node',
     () => aboutService({ objects: { ...BY_BGP, advertisement: FOR_RACK, n1: labelled('n1') } }),
     /^fail announced #\w+: no node announces the Service: spec.nodeSelectors of BGPAdvertisement rack selects no node/,
-    /^next: correct the selector or the labels/,
+    /^next: correct the selector: it wants rack=a/,
   ],
   [
     'an excluded control plane is not the cause if the workers have one',

@@ -169,10 +169,9 @@ export const MEMBERSHIP = defineProblems([
     stage: 'membership',
     affects: ['announcement'],
     cluster({ answers: { views } }) {
-      const answering = views.map(({ node }) => node)
       const fix = openPorts(views)
       return views.flatMap(({ node, speaker }) => {
-        const unseen = speaker.waiting === undefined && unseenBy(speaker, answering)
+        const unseen = speaker.waiting === undefined && unseenBy(speaker, startedAmong(views))
         const effect = speaker.minority ? ', and so announces nothing (--require-majority)' : ''
         return unseen ? warn(`the speaker on ${node} does not see those on ${unseen}${effect}`, { node, fix }) : []
       })
@@ -180,7 +179,7 @@ export const MEMBERSHIP = defineProblems([
     node(subject) {
       const state = stateOf(subject)
       const unseen = state && unseenBy(state.speaker, runningOn(subject))
-      if (!unseen) return undefined
+      if (!unseen || subject.cluster.snapshot.pools?.length === 0) return undefined
       return fail(`its speaker does not see those on ${unseen}`, { fix: adviceAgainst('memberMissing') })
     },
   },
@@ -209,14 +208,18 @@ function onlyByTcp({ failedProbes = [] }: ServiceView): string[] {
   return failedProbes.filter(({ answersByTcp }) => answersByTcp).map(({ node }) => node)
 }
 
+/** A speaker is a member for the others only once it has started. Without any pool it does not get that far. */
+function startedAmong(views: readonly ServiceView[]): string[] {
+  return views.filter(({ speaker }) => speaker.state !== 'Starting').map(({ node }) => node)
+}
+
 function areSplit(views: readonly ServiceView[]): boolean {
-  const answering = views.map(({ node }) => node)
-  return views.some(({ speaker }) => unseenBy(speaker, answering))
+  return views.some(({ speaker }) => unseenBy(speaker, startedAmong(views)))
 }
 
 /** The only node that is part of every pair of speakers of which one does not see the other. */
 function oddNode(views: readonly ServiceView[]): string | undefined {
-  const nodes = views.map(({ node }) => node)
+  const nodes = startedAmong(views)
   const pairs = views.flatMap(({ node, speaker: { members } }) =>
     nodes.filter(other => members?.includes(other) === false).map(other => [node, other]),
   )

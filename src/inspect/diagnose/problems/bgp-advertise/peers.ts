@@ -41,7 +41,7 @@ export const PEERS = defineProblems([
       return fail(summary, {
         cause: `its spec.nodeSelectors ${first}`,
         check: 'session',
-        fix: `correct the selector or the labels: it ${all}`,
+        fix: `correct the selector: it ${all}`,
       })
     },
   },
@@ -84,7 +84,7 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Details {
     const { metadata, spec } = peers[0]
     return {
       cause: `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`,
-      fix: `if ${node} should have a session, correct its labels or the selector, or add a BGPPeer for it`,
+      fix: `if ${node} should have a session, correct the selector, or add a BGPPeer for it`,
     }
   }
   const names = selecting.map(({ metadata }) => metadata.name)

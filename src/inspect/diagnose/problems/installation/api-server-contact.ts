@@ -1,8 +1,13 @@
-/** What keeps a speaker or controller from the API server, as it says at its health port. */
+/** What keeps a speaker or controller from the API server, as it says at its health port or in its log. */
 import type { RefusedCertificate } from '../../../../speaker-api/index.ts'
+import { membersOf } from '../../../explain/index.ts'
+import { podsOf } from '../../../source/index.ts'
+import { wholeLine } from '../../causes/daemon-errors.ts'
+import { ownerOf } from '../../causes/pod-trouble.ts'
 import type { Evidence } from '../../evidence.ts'
-import { announcingNodes } from '../../facts.ts'
+import { announcingNodes, errorsLoggedBy } from '../../facts.ts'
 import { type Fault, type Finding, fail, warn } from '../../finding.ts'
+import { NEW_TOKENS, UNAUTHORIZED } from '../../foreign/complaints.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 export const API_SERVER_CONTACT = defineProblems([
@@ -38,6 +43,27 @@ export const API_SERVER_CONTACT = defineProblems([
         `the controller does not accept the certificate of the API server ${refused.server}`,
         adviceFor(refused.node, refused),
       ),
+  },
+  {
+    code: 'tokensRefused',
+    check: 'api-token',
+    seen: 'a speaker logs that the API server answers 401 Unauthorized',
+    isSymptom: true,
+    affects: ['installation', 'controller', 'webhook', 'allocation', 'announcement'],
+    sparesTraffic: true,
+    cluster({ cluster, clues }) {
+      const refused = podsOf('speaker', cluster.pods).find(({ metadata: { name } }) =>
+        UNAUTHORIZED.test(wholeLine((clues?.logs?.[name] ?? errorsLoggedBy(name, clues)).at(-1) ?? '')),
+      )
+      if (refused === undefined) return undefined
+      // A new signing key makes all tokens invalid, and only a few logs are read.
+      const pods = (['controller', 'speaker', 'return-path'] as const).flatMap(name => podsOf(name, cluster.pods))
+      const workloads = [...new Set(pods.map(pod => ownerOf(pod).replace(' ', '/').toLowerCase()))].join(' ')
+      return fail("the API server refuses the speakers' tokens (401 Unauthorized)", {
+        impact: membersOf(cluster).nodes?.has(refused.spec!.nodeName!) ? 'they serve their last state' : undefined,
+        fix: `${NEW_TOKENS}: kubectl -n ${refused.metadata.namespace} rollout restart ${workloads}`,
+      })
+    },
   },
 ])
 

@@ -103,7 +103,7 @@ testPhase('installation', [
     'no speaker answers',
     () => aboutService({ silent: NODES.map(unreachable) }),
     CONTROLLER,
-    'fail speakers #speakerSilent: no speaker answers, so nothing is announced: no answer',
+    'fail speakers #speakerSilent: no speaker answers: no answer',
     GET_PODS,
   ],
   [

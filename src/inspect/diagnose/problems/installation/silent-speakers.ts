@@ -4,7 +4,7 @@ import { membersOf } from '../../../explain/index.ts'
 import { podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
 import { logEvidence, shortLine } from '../../causes/daemon-errors.ts'
-import { listPods, runningOn } from '../../causes/processes.ts'
+import { listPods } from '../../causes/processes.ts'
 import { errorsLoggedBy, type Gathered, namespaceOf, remedyOf, speakerOn } from '../../facts.ts'
 import { fail, quoted, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
@@ -20,7 +20,6 @@ export const SILENT_SPEAKERS = defineProblems([
       // Queries go through the API server.
       const isSlow = gathered.clues?.slowApiServerMs !== undefined
       return (isSlow ? unknown : fail)('no speaker answers', {
-        impact: isSlow ? undefined : 'nothing is announced',
         cause: quoted(gathered.answers.silent[0]!.error),
         reason: 'speakerSilent',
         isTimeout: true,
@@ -101,9 +100,8 @@ function adviceOnSilence(node: string, isUnreachable: boolean | undefined): stri
   return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
 }
 
-function areAllSilent(gathered: Gathered): boolean {
-  const running = runningOn(gathered)
-  const isSilent = (name: string) =>
-    gathered.answers.silent.some(({ node, isUnreachable }) => node === name && isUnreachable)
-  return running.length > 0 && running.every(isSilent)
+function areAllSilent({ cluster, answers: { views, silent } }: Gathered): boolean {
+  const { absent } = membersOf(cluster)
+  const ready = silent.filter(({ node }) => !absent.has(node))
+  return views.length === 0 && ready.length > 0 && ready.every(({ isUnreachable }) => isUnreachable)
 }

@@ -4,7 +4,7 @@ import { membersOf } from '../../../explain/index.ts'
 import { type Cluster, podsOf } from '../../../source/index.ts'
 import { expectedOn, nodeOf, type Placement, placementOf, whyExcluded } from '../../causes/placement.ts'
 import { podTroubleOf } from '../../causes/pod-trouble.ts'
-import { containerIsReady, listPods, runningOn } from '../../causes/processes.ts'
+import { listPods, runningOn } from '../../causes/processes.ts'
 import { whyNoPod, workloadOf } from '../../causes/workloads.ts'
 import {
   announcersIn,
@@ -13,6 +13,7 @@ import {
   type Gathered,
   hasLocalPolicy,
   type Known,
+  type NodeSubject,
   namespaceOf,
   type ServiceSubject,
   speakerOn,
@@ -39,7 +40,7 @@ export const SPEAKERS = defineProblems([
       )
       const [[node, reason] = []] = membersOf(cluster).absent
       return fail(`no speaker ${isStarted ? 'is ready' : 'runs'}`, {
-        impact: 'nothing is announced',
+        impact: isStarted ? undefined : 'nothing is announced',
         ...(node && reason ? whyDown(node, reason, gathered) : whyMissing(undefined, gathered)),
         nodes: [...membersOf(cluster).absent.keys()],
       })
@@ -61,11 +62,7 @@ export const SPEAKERS = defineProblems([
           warn(`the speaker on ${node} is not working`, { node, ...whyDown(node, reason, gathered) }),
         )
     },
-    node(subject) {
-      const reason = membersOf(subject.cluster).absent.get(subject.name)
-      if (reason === undefined || stateOf(subject) !== undefined) return undefined
-      return fail('its speaker is not working', { check: 'speaker', ...whyDown(subject.name, reason, subject) })
-    },
+    node: subject => unreadyNode(subject, 'is not working'),
   },
   {
     code: 'speakerNotReady',
@@ -73,11 +70,7 @@ export const SPEAKERS = defineProblems([
     seen: 'a speaker runs, but its Pod or its node is not ready',
     isSymptom: true,
     cluster: gathered => notReady(gathered).filter(({ node }) => !isFrrDown(node!, gathered.cluster)),
-    node(subject) {
-      const reason = membersOf(subject.cluster).absent.get(subject.name)
-      if (reason === undefined || stateOf(subject) === undefined) return undefined
-      return fail('its speaker runs, but is not ready', { check: 'speaker', ...whyDown(subject.name, reason, subject) })
-    },
+    node: subject => unreadyNode(subject, 'runs, but is not ready'),
   },
   {
     code: 'frrDown',
@@ -114,7 +107,11 @@ export const SPEAKERS = defineProblems([
       return [...new Set([...local, ...onlyCandidates(subject)])].flatMap(node => {
         const { cause, fix } = exclusionOf(node, subject) ?? {}
         const role = local.includes(node) ? 'has an endpoint' : 'the advertisement selects'
-        return cause === undefined ? [] : warn(`no speaker runs on ${node}, which ${role}`, { cause, node, fix })
+        const other = local.includes(node)
+          ? 'set externalTrafficPolicy: Cluster'
+          : 'let the advertisement select other nodes'
+        const details = { cause, node, fix: fix === undefined ? other : `${fix}, or ${other}` }
+        return cause === undefined ? [] : warn(`no speaker runs on ${node}, which ${role}`, details)
       })
     },
     node(subject) {
@@ -140,19 +137,32 @@ export const SPEAKERS = defineProblems([
   },
 ])
 
+function unreadyNode(subject: NodeSubject, wanted: 'runs, but is not ready' | 'is not working') {
+  const { absent, stale } = membersOf(subject.cluster)
+  const reason = absent.get(subject.name)
+  const state = stateOf(subject) || stale.has(subject.name) ? 'runs, but is not ready' : 'is not working'
+  if (reason === undefined || state !== wanted) return undefined
+  return fail(`its speaker ${state}`, { check: 'speaker', ...whyDown(subject.name, reason, subject) })
+}
+
 function isFrrDown(node: string, cluster: Cluster): boolean {
-  return containerIsReady('frr', speakerOn(node, cluster)?.status) === false
+  return speakerOn(node, cluster)?.status?.containerStatuses?.find(({ name }) => name === 'frr')?.ready === false
 }
 
 function notReady(gathered: Gathered) {
   const running = runningOn(gathered)
-  return [...membersOf(gathered.cluster).absent]
+  const { absent, stale } = membersOf(gathered.cluster)
+  return [...absent]
     .filter(([node]) => running.includes(node))
     .map(([node, reason]) => {
       const details = { node, ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)) }
-      if (reason.code === 'podNotReady') return warn(`the speaker on ${node} runs, but is not ready`, details)
-      const impact = 'it may attract traffic for Pods that are gone'
-      return warn(`the speaker on ${node} runs, but its node is not ready`, { ...details, impact })
+      // One that logs no reason may hang.
+      const hasReason = stale.has(node) && gathered.clues?.logs?.[reason.object!.name]?.[0] !== undefined
+      const [what, impact] =
+        reason.code === 'podNotReady'
+          ? ['is', hasReason ? 'it serves its last state' : undefined]
+          : ['its node is', 'it may attract traffic for Pods that are gone']
+      return warn(`the speaker on ${node} runs, but ${what} not ready`, { ...details, impact })
     })
 }
 
@@ -201,10 +211,12 @@ function placementIn({ cluster, clues }: Known): Placement | undefined {
   return typeof workload === 'object' ? workload.placement : placementOf(cluster)
 }
 
-function exclusionOf(name: string, known: Known) {
+function exclusionOf(name: string, known: Known): Details | undefined {
   const placement = placementIn(known)
   const node = known.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
-  return placement && node && !speakerOn(name, known.cluster) ? whyExcluded(placement, node) : undefined
+  if (placement === undefined || node === undefined || speakerOn(name, known.cluster)) return undefined
+  if (node.metadata.labels?.['kubernetes.io/os'] !== 'windows') return whyExcluded(placement, node)
+  return { cause: 'it runs Windows, and speakers need Linux', fix: undefined }
 }
 
 /** While no node announces the Service: the nodes that lack nothing but a speaker. */

@@ -1,4 +1,5 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
+import { groupBy } from '../../../../core/collections/sets.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import { advertisementOf, poolOf } from '../../causes/advertisements.ts'
 import { LINK_ADVICE } from '../../causes/advice.ts'
@@ -13,7 +14,7 @@ import {
   speakerOn,
 } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
-import { entries } from '../../path/entry-nodes.ts'
+import { entries, interfacesOnLink } from '../../path/entry-nodes.ts'
 import { differingMtus } from '../../path/mtu.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -65,6 +66,23 @@ export const INTERFACES = defineProblems([
             fix: `let ${name} of ${node} have an address in fe80::/64: addr_gen_mode, or link-local in netplan`,
           }),
         ),
+  },
+  {
+    code: 'nodesShareMac',
+    check: 'duplicate',
+    seen: 'two nodes have the same MAC in the network of the address',
+    breaks: { first: 'arpRequest', last: 'clientReply' },
+    affects: ['installation', 'membership'],
+    service: subject =>
+      [...groupBy(interfacesOnLink(subject), ({ mac }) => mac)].flatMap(([mac, links]) => {
+        if (mac === undefined || links.length < 2) return []
+        const nodes = links.map(({ node }) => node)
+        const report = nodes.some(node => announcingNodes(subject).includes(node)) ? fail : warn
+        return report(`the nodes ${shortList(nodes)} have the same MAC ${mac}`, {
+          impact: "each gets some of the others' frames",
+          fix: 'give each its own MAC; that of a bridge or bond may come from a cloned /etc/machine-id',
+        })
+      }),
   },
   {
     code: 'nodeAddressTaken',

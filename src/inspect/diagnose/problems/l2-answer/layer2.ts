@@ -170,7 +170,7 @@ function answeringNode(node: string, ip: string, subject: ServiceSubject): Detai
     candidates: [
       { cause: 'kube-proxy runs in IPVS mode without strictARP', test: `${show} names kube-ipvs0` },
       { cause: 'the address is on an interface', test: `${show} names another interface` },
-      { cause: 'proxy_arp or the CNI answers', test: `${show} prints nothing` },
+      { cause: 'proxy_arp or the CNI answers, or both nodes have one MAC', test: `${show} prints nothing` },
     ],
   }
 }

@@ -1,0 +1,3 @@
+base: api-server-refuses-the-tokens
+about: node node2
+states: []
