@@ -78,6 +78,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { STATUS, statusCommand } = await import('./cli/status/command.ts')
     return { description: STATUS, main: statusCommand }
   },
+  async test() {
+    const { TEST, testCommand } = await import('./cli/failover-test/command.ts')
+    return { description: TEST, main: testCommand }
+  },
   async ui() {
     const { UI, uiCommand } = await import('./cli/ui.ts')
     return { description: UI, main: uiCommand }

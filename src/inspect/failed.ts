@@ -8,3 +8,6 @@ export class Failed extends Error {
     this.details = details
   }
 }
+
+/** A test could not be made, so nothing is known of its subject. The message says why. */
+export class NotTested extends Error {}

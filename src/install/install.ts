@@ -84,6 +84,9 @@ function printNextSteps(terminal: Terminal, request: Request, { place, nodes, de
   if (change?.verb === 'install')
     terminal.print('docs/guide/first-steps.md#3-a-service goes on to a Service that answers.')
   printList(terminal, 'To check it and your Services with metallbctl:', [lines.of('metallbctl', ['status'])])
+  printList(terminal, 'To test the failover in your network, from a machine outside the cluster:', [
+    lines.of('metallbctl', ['test']),
+  ])
   if (delivery.method === 'import')
     terminal.print(`A node that is new or was skipped has no images. For it, run: ${lines.install(['--images-only'])}`)
 }

@@ -35,7 +35,6 @@ export interface Pod extends PodResource {
     priorityClassName?: string
     overhead?: Record<string, string>
     resources?: { requests?: Record<string, string> }
-    imagePullSecrets?: { name: string }[]
   }
 }
 

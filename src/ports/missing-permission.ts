@@ -62,18 +62,24 @@ export class MissingPermission {
   /** Whether one of the verbs is denied. False if the review itself fails. */
   async #isDenied(): Promise<boolean> {
     try {
-      for (const verb of this.#permission.verbs) if ((await this.#review(verb)).status?.allowed === false) return true
+      for (const verb of this.#permission.verbs)
+        if ((await isAllowed(this.#kube, this.#permission, verb)) === false) return true
       return false
     } catch {
       return false
     }
   }
+}
 
-  #review(verb: string): Promise<SelfSubjectAccessReview> {
-    const { type, namespace, name, subresource } = this.#permission
-    const { group, version, plural } = type
-    const named = verb === 'create' ? undefined : name // requests to create are authorised without a name
-    const resourceAttributes = { group, version, resource: plural, subresource, verb, namespace, name: named }
-    return this.#kube.create(selfSubjectAccessReviews, { metadata: { name: '' }, spec: { resourceAttributes } })
-  }
+/** Asks the API server whether the caller may use the verb. @throws KubeError */
+export async function isAllowed(
+  kube: Pick<KubeApi, 'create'>,
+  { type, namespace, name, subresource }: Omit<Permission, 'verbs'>,
+  verb: string,
+): Promise<boolean | undefined> {
+  const { group, version, plural } = type
+  const named = verb === 'create' ? undefined : name // requests to create are authorised without a name
+  const resourceAttributes = { group, version, resource: plural, subresource, verb, namespace, name: named }
+  const review = await kube.create(selfSubjectAccessReviews, { metadata: { name: '' }, spec: { resourceAttributes } })
+  return review.status?.allowed
 }

@@ -99,6 +99,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'upstream', nodes: 3, proxy: 'nftables', images: 'upstream', scenarios: ['upstream-programs'] },
   { name: 'access', nodes: 2, proxy: 'nftables', scenarios: ['permissions'] },
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'] },
+  { name: 'test-command', nodes: 3, proxy: 'nftables', scenarios: ['test-command'] },
   { name: 'open', nodes: 3, proxy: 'nftables', scenarios: ['open-connections'] },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'] },
   { name: 'fail-back', nodes: 3, proxy: 'nftables', scenarios: ['no-fail-back'] },

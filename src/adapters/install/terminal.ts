@@ -1,5 +1,5 @@
-import { createInterface } from 'node:readline/promises'
 import type { Terminal } from '../../ports/index.ts'
+import { confirm } from '../system/confirm.ts'
 import { print } from '../system/terminal.ts'
 import { interruption } from './programs.ts'
 
@@ -14,13 +14,8 @@ export async function step<T>(what: string, work: () => Promise<T>): Promise<T> 
   return result
 }
 
-async function confirm(question: string): Promise<void> {
-  if (!process.stdin.isTTY) throw new Error('there is no terminal to ask on: add --yes')
-  const lines = createInterface(process.stdin, process.stdout)
-  const answer = await lines
-    .question(`${question} [y/N] `, { signal: interruption.signal })
-    .finally(() => lines.close())
-  if (!/^y(es)?$/i.test(answer.trim())) throw new Error('cancelled')
+export const terminal: Terminal = {
+  print: line => print(`${line}\n`),
+  step,
+  confirm: question => confirm(question, process.stdout, interruption.signal),
 }
-
-export const terminal: Terminal = { print: line => print(`${line}\n`), step, confirm }

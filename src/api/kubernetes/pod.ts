@@ -6,6 +6,7 @@ export interface PodResource extends KubeObject {
   spec?: {
     nodeName?: string
     serviceAccountName?: string
+    imagePullSecrets?: { name: string }[]
     initContainers?: { name?: string; image?: string; resources?: { limits?: Record<string, string> } }[]
     containers?: {
       name?: string

@@ -2,7 +2,7 @@
 
 import { CredentialsError } from '../../adapters/kube/index.ts'
 import { print, printError } from '../../adapters/system/terminal.ts'
-import { Failed } from '../../inspect/failed.ts'
+import { Failed, NotTested } from '../../inspect/failed.ts'
 import { KubeError, UnreadableFile } from '../../ports/index.ts'
 import { type Description, EXIT, parseCommand, UsageError, usageOf } from './command.ts'
 
@@ -20,6 +20,7 @@ export function reportFailure(command: Description, error: unknown, args: readon
 function kindOf(error: unknown): [reason: string, exitCode: number] {
   if (error instanceof UsageError) return ['usage', EXIT.usage]
   if (error instanceof UnreadableFile) return ['unreadable', EXIT.unknown]
+  if (error instanceof NotTested) return ['notTested', EXIT.unknown]
   if (error instanceof KubeError || error instanceof CredentialsError) return ['unreachable', EXIT.unreachable]
   if (error instanceof Failed) return ['failed', EXIT.failed]
   throw error

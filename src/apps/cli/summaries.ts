@@ -4,6 +4,7 @@ export const GROUPS = {
     status: 'shows the problems that the cluster reports, without sending traffic',
     diagnose: 'finds the problem that keeps clients from reaching a Service, and suggests a remedy',
     explain: 'shows why a Service has an address or none, and why each node announces it or not',
+    test: 'tests failover in your network: brings a temporary address to each node, and connects to it',
     probe: 'sends ARP or NDP requests for an address from the nodes, and shows who answers',
     bundle: 'writes everything for a bug report into one file, without secrets',
   },

@@ -1,6 +1,6 @@
 export { allocatorOf, complaintOf, controllerTrouble, otherClass } from './allocation.ts'
 export { announcedFrom } from './announcers.ts'
-export { clusterFamilies } from './assumed-families.ts'
+export { clusterFamilies, withClusterIPs } from './assumed-families.ts'
 export { lintCluster, namespaceAssumptions, withAssumedFields } from './assumed-fields.ts'
 export { gatewayAssumptions } from './assumptions.ts'
 export {

@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { parseAddress } from '../../core/ip/index.ts'
+import { anObject, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
+import { NotTested } from '../failed.ts'
+import { planTest, type TestRequest } from './plan.ts'
+
+const NODES = ['n1', 'n2', 'n3']
+const METALLB = 'metallb.io/v1beta1'
+
+function aPod(component: string, nodeName: string, args: string[] = []) {
+  const spec = { nodeName, containers: [{ image: `speaker:${nodeName}`, args }], imagePullSecrets: [{ name: 'login' }] }
+  const metadata = { namespace: 'metallb-system', labels: { app: 'metallb', component } }
+  return anObject('v1', 'Pod', `${component}-${nodeName}`, { spec }, metadata)
+}
+
+const aPool = (spec: object) => anObject(METALLB, 'IPAddressPool', 'other', { spec: { autoAssign: false, ...spec } })
+
+function planOf(sketch: Partial<Sketch> = {}, request: Partial<TestRequest> = {}) {
+  const objects = [...NODES.map(node => aPod('speaker', node)), ...(sketch.objects ?? [])]
+  return planTest(aSituation({ services: [], ...sketch, objects }), { namespace: 'default', nodes: [], ...request })
+}
+
+test("each node gets a Pod with its speaker's image, and the pull secret only in MetalLB's namespace", () => {
+  const { pods, settings, usesBgp, leftOut } = planOf()
+  assert.deepEqual(
+    pods,
+    NODES.map(node => ({ node, image: `speaker:${node}`, imagePullSecrets: undefined })),
+  )
+  assert.deepEqual([settings.pool, settings.family, usesBgp, leftOut], ['p', 'ipv4', false, []])
+  assert.deepEqual(planOf({}, { namespace: 'metallb-system' }).pods[0]!.imagePullSecrets, [{ name: 'login' }])
+  assert.equal(planOf({ mode: 'bgp' }).usesBgp, true)
+})
+
+test('a pool with only IPv6 needs no flag', () => {
+  const { settings } = planOf({ objects: [aPool({ addresses: ['fd00::/120'] })] }, { pool: 'other' })
+  assert.deepEqual([settings.pool, settings.family], ['other', 'ipv6'])
+})
+
+test('a pool with DHCP is tested, although its address is not known yet', () => {
+  const pool = aPool({ addresses: ['10.1.0.0/24'], dhcp: { interface: 'eth0' } })
+  assert.equal(planOf({ objects: [pool] }, { pool: 'other' }).pods.length, 3)
+})
+
+test('nodes that would not get the address are left out, with the reason', () => {
+  const { pods, leftOut } = planOf({ drained: ['n2'], view: { members: ['n1', 'n2'] } })
+  assert.deepEqual(
+    pods.map(({ node }) => node),
+    ['n1'],
+  )
+  assert.deepEqual(
+    leftOut.map(({ nodes }) => nodes),
+    [['n2'], ['n3']],
+  )
+  assert.match(leftOut[0]!.reason, /metallb.io\/drain/)
+  assert.match(leftOut[1]!.reason, /no live speaker/)
+})
+
+test('ten nodes are tested, unless more are named', () => {
+  const more = Array.from({ length: 9 }, (_, index) => `p${index + 1}`)
+  const all = [...NODES, ...more]
+  const sketch = {
+    objects: more.flatMap(node => [anObject('v1', 'Node', node), aPod('speaker', node)]),
+    view: { members: all, reports: {} },
+  }
+  const { pods, leftOut } = planOf(sketch)
+  assert.deepEqual([pods.length, leftOut.map(({ nodes }) => nodes)], [10, [['p8', 'p9']]])
+  assert.equal(planOf(sketch, { nodes: all }).pods.length, 12)
+})
+
+test('connections should be kept between nodes whose agents do that, in one subnet', () => {
+  const agents = (nodes: string[]) => nodes.map(node => aPod('return-path', node, ['--keep-connections-port=7948']))
+  const { keepsConnections } = planOf({ objects: agents(['n1', 'n2']), view: { reports: {} } })
+  assert.deepEqual([keepsConnections('n1', 'n2'), keepsConnections('n2', 'n3')], [true, false])
+
+  const inRack = (rack: number) => ({ ...HEALTHY, subnets: [`192.168.${rack}.0/24`] })
+  const reports = { n1: inRack(1), n2: inRack(1), n3: inRack(2) }
+  const racks = planOf({ mode: 'bgp', objects: agents(NODES), view: { reports } })
+  assert.deepEqual([racks.keepsConnections('n1', 'n2'), racks.keepsConnections('n2', 'n3')], [true, false])
+})
+
+const SINGLE = aPool({ addresses: ['10.1.0.1/32'] })
+const PENDING = anObject(
+  'v1',
+  'Service',
+  'shop',
+  { spec: { type: 'LoadBalancer', clusterIP: '10.96.0.2' } },
+  { annotations: { 'controller.metallb.io/last-ips': 'default/shop=10.1.0.1' } },
+)
+const OWN_ADDRESS = anObject('v1', 'Node', 'n4', {
+  status: { addresses: [{ type: 'InternalIP', address: '10.1.0.1' }] },
+})
+const AGGREGATE = anObject(METALLB, 'BGPAdvertisement', 'wide', { spec: { aggregationLength: 24 } })
+const BALANCED = { options: { ignoreExcludeLb: false, lbClass: '', balanced: true } }
+
+const refusals: [Partial<Sketch>, Partial<TestRequest>, RegExp][] = [
+  [{ objects: [SINGLE], services: [{ name: 'web', ip: '10.1.0.1' }] }, { pool: 'other' }, /no address: .*exhausted/],
+  [{}, { pool: 'absent' }, /no address: .*the pools are p$/],
+  [{}, { family: 'ipv6' }, /no address: .*has no ipv6 addresses/],
+  [{ objects: [SINGLE, PENDING] }, { pool: 'other' }, /would take 10.1.0.1, which a Service has had and may get back/],
+  [{ objects: [SINGLE, OWN_ADDRESS] }, { pool: 'other' }, /would take 10.1.0.1, which node n4 uses/],
+  [{ mode: 'bgp', objects: [AGGREGATE] }, {}, /pool p is advertised as 10.0.0.0\/24/],
+  [{ view: BALANCED }, {}, /--balanced-placement/],
+  [{ view: { members: [] } }, {}, /^no node may announce the address: no live speaker/],
+  [{}, { nodes: ['n9'] }, /^there is no node n9$/],
+  [{ drained: ['n2'] }, { nodes: ['n1', 'n2'] }, /^node n2 may not announce the address: .*drain/],
+]
+for (const [sketch, request, message] of refusals)
+  test(`the test is refused: ${message.source}`, () =>
+    assert.throws(() => planOf(sketch, request), { constructor: NotTested, message }))
+
+test('a remembered address is also refused if the controller chooses it against the prediction', () => {
+  const { requireSafe } = planOf({ objects: [SINGLE, PENDING] })
+  requireSafe(parseAddress('10.0.0.7')!)
+  assert.throws(() => requireSafe(parseAddress('10.1.0.1')!), NotTested)
+})

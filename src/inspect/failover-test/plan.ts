@@ -1,0 +1,121 @@
+/** What the test will do, decided before it creates anything. */
+import { type ClusterState, explainBgp, explainLayer2, type NodeReport } from '../../core/announcement/index.ts'
+import { groupBy } from '../../core/collections/sets.ts'
+import { BITS, formatAddress } from '../../core/ip/index.ts'
+import type { Service } from '../../core/kubernetes/service.ts'
+import { formatReason, type Reason } from '../../core/reasons/reason.ts'
+import { NotTested } from '../failed.ts'
+import type { Situation } from '../maintenance/index.ts'
+import { containerOf, podsOf, settingOf } from '../source/index.ts'
+import { type AddressRequest, type Prediction, predictAddress } from './address.ts'
+import type { PodSettings } from './objects.ts'
+
+const MAX_NODES = 10
+
+export interface TestRequest extends AddressRequest {
+  /** Empty: the first ten that may announce the address. */
+  readonly nodes: readonly string[]
+}
+
+export interface LeftOut {
+  readonly nodes: readonly string[]
+  /** It is worded for the first of the nodes. */
+  readonly reason: string
+}
+
+export interface TestPlan extends Pick<Prediction, 'settings' | 'requireSafe'> {
+  /** One Pod for each node, in the order of the test. */
+  readonly pods: readonly PodSettings[]
+  readonly leftOut: readonly LeftOut[]
+  readonly usesBgp: boolean
+  /** Whether a connection should survive a move between these nodes. */
+  readonly keepsConnections: (from: string, to: string) => boolean
+}
+
+/** @throws NotTested */
+export function planTest(situation: Situation, request: TestRequest): TestPlan {
+  const { settings, service, requireSafe } = predictAddress(situation, request)
+  const { pods = [] } = situation.facts.cluster
+  const speakers = new Map(podsOf('speaker', pods).map(pod => [pod.spec?.nodeName, pod]))
+  const { objections, usesBgp } = announcersOf(service, situation.state, settings.pool!)
+  for (const [node, objection] of objections)
+    if (objection === undefined && !speakers.has(node))
+      objections.set(node, { code: 'memberMissing', message: 'no speaker runs on this node' })
+  const { nodes, leftOut } = chooseNodes(objections, [...new Set(request.nodes)])
+
+  const podOn = (node: string): PodSettings => {
+    const speaker = speakers.get(node)!
+    // A Pod can use only the Secrets of its own namespace.
+    const hasSecrets = speaker.metadata.namespace === request.namespace
+    const imagePullSecrets = hasSecrets ? speaker.spec?.imagePullSecrets : undefined
+    return { node, image: containerOf(speaker)?.image ?? '', imagePullSecrets }
+  }
+  const agents = podsOf('return-path', pods).filter(pod => Number(settingOf(pod, 'keep-connections-port')) > 0)
+  const isKeeping = (node: string) => agents.some(({ spec }) => spec?.nodeName === node)
+  const { reports } = situation.state
+  return {
+    settings,
+    requireSafe,
+    pods: nodes.map(podOn),
+    leftOut,
+    usesBgp,
+    keepsConnections: (from, to) =>
+      isKeeping(from) && isKeeping(to) && mayShareSubnet(reports?.get(from), reports?.get(to)),
+  }
+}
+
+/** By node: why it would not announce the Service, even if every node had an endpoint. Undefined if it would. */
+type Objections = Map<string, Reason | undefined>
+
+function announcersOf(service: Service, now: ClusterState, pool: string): { objections: Objections; usesBgp: boolean } {
+  const names = [...now.nodes.keys()].sort()
+  const address = service.ingress[0]!.address!
+  // The policy Cluster with one endpoint has the same candidates as the policy Local with an endpoint on each node.
+  const anywhere = { ...service, localTrafficPolicy: false }
+  const endpoint = { addresses: [formatAddress(address)], canServe: true }
+  const state = { ...now, endpointsOf: (key: string) => (key === service.key ? [endpoint] : now.endpointsOf(key)) }
+  const layer2 = explainLayer2(anywhere, state, names)
+  const bgp = explainBgp(anywhere, state, names).nodes
+  const routing = bgp.filter(({ announces, peers }) => announces && peers.length > 0)
+
+  const aggregate = routing.flatMap(({ prefixes }) => prefixes).find(one => !one.endsWith(`/${BITS[address.family]}`))
+  if (aggregate !== undefined)
+    throw new NotTested(
+      `pool ${pool} is advertised as ${aggregate}, so the test could draw the traffic of other Services to a node: ` +
+        'name a pool without aggregates with --pool',
+    )
+  if (layer2.order.length > 0 && now.options.balanced)
+    throw new NotTested("the speakers run with --balanced-placement, so the test could move other Services' addresses")
+
+  const able = new Set([...layer2.order, ...routing.map(({ node }) => node)])
+  const rows = layer2.order.length === 0 && bgp.length > 0 ? bgp : layer2.nodes
+  const objectionOf = (reasons: readonly Reason[]) => reasons.find(({ code }) => code !== 'notOwner') ?? reasons[0]
+  const objections = new Map(rows.map(({ node, reasons }) => [node, able.has(node) ? undefined : objectionOf(reasons)]))
+  return { objections, usesBgp: routing.length > 0 }
+}
+
+function chooseNodes(objections: Objections, named: readonly string[]): { nodes: string[]; leftOut: LeftOut[] } {
+  for (const node of named) {
+    if (!objections.has(node)) throw new NotTested(`there is no node ${node}`)
+    const objection = objections.get(node)
+    if (objection) throw new NotTested(`node ${node} may not announce the address: ${formatReason(objection)}`)
+  }
+  const able = [...objections.keys()].filter(node => objections.get(node) === undefined)
+  const unable = [...objections.keys()].filter(node => objections.get(node) !== undefined)
+  const leftOut = [...groupBy(unable, node => objections.get(node)!.code).values()].map(nodes => ({
+    nodes,
+    reason: objections.get(nodes[0]!)!.message,
+  }))
+  if (able.length === 0) throw new NotTested(`no node may announce the address: ${leftOut[0]?.reason}`)
+
+  const nodes = named.length > 0 ? [...named] : able.slice(0, MAX_NODES)
+  const rest = able.filter(node => !nodes.includes(node))
+  const reason = named.length > 0 ? 'other nodes were named' : `only ${MAX_NODES} nodes are tested unless you name more`
+  return { nodes, leftOut: rest.length > 0 ? [{ nodes: rest, reason }, ...leftOut] : leftOut }
+}
+
+/** A node passes packets only to its neighbours. Without reports, the nodes are taken to be on one link. */
+function mayShareSubnet(one: NodeReport | undefined, other: NodeReport | undefined): boolean {
+  const [ours = 'unknown', theirs = 'unknown'] = [one?.subnets, other?.subnets]
+  return ours === 'unknown' || theirs === 'unknown' || ours.some(subnet => theirs.includes(subnet))
+}

@@ -1,0 +1,59 @@
+/** What the test has found. The JSON output has the same field names. */
+import { counted, shortList } from '../../core/text/words.ts'
+import type { Diagnosis } from '../diagnose/index.ts'
+import type { Arrival } from './mover.ts'
+import { PORT } from './objects.ts'
+import type { LeftOut, TestPlan } from './plan.ts'
+
+type Status = 'pass' | 'fail' | 'unknown'
+
+/** `hasServed` is absent if the address did not come to the node. */
+export interface NodeResult extends Partial<Arrival> {
+  readonly node: string
+  readonly status: Status
+  /** Why the status is not `pass`. */
+  readonly problem?: string
+  /** For a node that fails: what `diagnose` found while the address was there. */
+  readonly diagnosis?: Diagnosis | undefined
+}
+
+export interface TestResult {
+  readonly address: string
+  readonly pool: string
+  readonly nodes: readonly NodeResult[]
+  readonly leftOut: readonly LeftOut[]
+  readonly verdict: { readonly status: Status; readonly summary: string }
+}
+
+export function notStarted(node: string, why: string): NodeResult {
+  return { node, status: 'unknown', problem: `the test's Pod did not start: ${why}` }
+}
+
+export function resultOf(node: string, arrival: Arrival, plan: Pick<TestPlan, 'keepsConnections'>): NodeResult {
+  const { hasServed, move } = arrival
+  const withProblem = (status: Status, problem: string) => ({ node, status, ...arrival, problem })
+  if (!hasServed) {
+    const when = move ? `after the move from ${move.from}` : 'while it had the address'
+    return withProblem('fail', `new connections did not reach it ${when}`)
+  }
+  if (move === undefined) return withProblem('unknown', 'it served, but the address could not come from another node')
+  if (!move.hasKeptConnection && plan.keepsConnections(move.from, node))
+    return withProblem('fail', `the open connection broke in the move from ${move.from}, although it should be kept`)
+  return { node, status: 'pass', ...arrival }
+}
+
+export function verdictOf({ address, nodes, leftOut }: Omit<TestResult, 'verdict'>): TestResult['verdict'] {
+  const namesOf = (wanted: Status) => nodes.filter(({ status }) => status === wanted).map(({ node }) => node)
+  const [failed, unknown] = [namesOf('fail'), namesOf('unknown')]
+  if (!nodes.some(({ hasServed }) => hasServed)) {
+    const summary = `No node answered, so this machine may have no route to ${address}, or none to its port ${PORT}.`
+    return { status: 'unknown', summary }
+  }
+  if (failed.length > 0) return { status: 'fail', summary: `Failover to ${shortList(failed)} does not work.` }
+  if (nodes.length === 1)
+    return { status: 'unknown', summary: `Failover was not tested, because that needs a second node.` }
+  if (unknown.length > 0) return { status: 'unknown', summary: `Failover to ${shortList(unknown)} was not tested.` }
+  const others = leftOut.flatMap(group => group.nodes).length
+  const rest = others === 0 ? '' : ` The test has left out ${counted(others, 'node')}.`
+  return { status: 'pass', summary: `Failover works on all ${nodes.length} tested nodes.${rest}` }
+}

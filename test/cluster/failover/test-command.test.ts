@@ -1,0 +1,213 @@
+/** `metallbctl test` passes healthy networks, fails broken ones at the right node, and leaves nothing behind. */
+import assert from 'node:assert/strict'
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, before, describe, type TestContext, test } from 'node:test'
+import { resultText } from '../../../src/apps/cli/failover-test/text.ts'
+import type { TestResult } from '../../../src/inspect/failover-test/index.ts'
+import type { Host } from '../../../src/lab/index.ts'
+import { dropFrames } from '../../framework/faults/network.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  configure,
+  dir,
+  kubectl,
+  node,
+  owner,
+  plan,
+  reach,
+  router,
+} from '../../framework/kubernetes/cluster.ts'
+import { applyComponent, install } from '../../framework/kubernetes/installation.ts'
+import { sh, sysctl } from '../../framework/lab/commands.ts'
+import type { Frr } from '../../framework/routers/frr.ts'
+import { clientBehindRouter } from '../../framework/traffic/connections/router.ts'
+import { noRequestFails } from '../../framework/traffic/requests.ts'
+import { until } from '../../framework/until.ts'
+import { fromPool, layer2Yaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
+import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from '../shared/dual-stack.ts'
+
+const COMMAND = [process.execPath, 'bin/metallbctl.js', 'test']
+const HEALTHY = { 'layer 2': [], IPv6: ['--ipv6'], BGP: ['--pool=bgp'] }
+
+const NAMESPACES = `
+apiVersion: v1
+kind: Namespace
+metadata: { name: restricted, labels: { pod-security.kubernetes.io/enforce: restricted } }
+---
+{ apiVersion: v1, kind: Namespace, metadata: { name: killed } }
+---`
+
+const objectsIn = (namespace: string) =>
+  kubectl('get', 'jobs,services,pods,endpointslices', `--namespace=${namespace}`, '--output=name')
+
+async function testFrom(t: TestContext, machine: Host, ...args: string[]): Promise<TestResult & { code: number }> {
+  const began = Date.now()
+  const { code, stdout, stderr } = await machine.exec([...COMMAND, '--yes', '-n', 'restricted', '-o', 'json', ...args])
+  const result = JSON.parse(stdout)
+  assert.ok(result.verdict, stderr)
+  t.diagnostic(`${stderr}${resultText(result, {})}after ${Date.now() - began} ms`)
+  await until(async () => (await objectsIn('restricted')) === '', 'the objects to be gone')
+  return { ...result, code }
+}
+
+const statusesOf = ({ nodes }: TestResult) => nodes.map(({ node, status }) => `${node} ${status}`).join(', ')
+
+/** The command stops with one sentence, and has created nothing. */
+async function refuses(machine: Host, args: readonly string[], exitCode: number, sentence: RegExp): Promise<void> {
+  const { code, stderr } = await machine.exec([...COMMAND, '-n', 'restricted', ...args])
+  assert.match(stderr.trimEnd().split('\n').at(-1)!, sentence)
+  assert.equal(code, exitCode)
+  assert.equal(await objectsIn('restricted'), '')
+}
+
+async function startUntilMoving(namespace: string): Promise<ChildProcess> {
+  const child = client.start([...COMMAND, '--yes', '-n', namespace])
+  let steps = ''
+  child.stderr!.on('data', text => {
+    steps += text
+  })
+  await until(() => steps.includes('to node2') || child.exitCode !== null, 'the first move')
+  assert.equal(child.exitCode, null, steps)
+  return child
+}
+
+function passesHealthyNetworks(keepsConnections: boolean): void {
+  for (const [name, args] of Object.entries(HEALTHY))
+    test(`it passes ${name}, while other Services keep their nodes and lose no request`, async t => {
+      const [lan, bgp] = [await addressesOf('lan'), await addressesOf('bgp')]
+      const announcer = await owner(lan[0]!)
+      const summary = await noRequestFails([...lan, ...bgp], async () => {
+        const result = await testFrom(t, client, ...args)
+        assert.equal(statusesOf(result), 'node1 pass, node2 pass, node3 pass')
+        assert.equal(result.code, 0)
+        assert.equal(result.address.includes(':'), name === 'IPv6')
+        const kept = result.nodes.map(({ move }) => move!.hasKeptConnection)
+        assert.deepEqual(kept, Array(3).fill(keepsConnections))
+      })
+      t.diagnostic(summary)
+      assert.match(summary, / 0 broke/)
+      assert.equal(await owner(lan[0]!), announcer)
+    })
+}
+
+let frr: Frr
+
+before(async () => {
+  await install('native')
+  frr = await startDualStackRouter()
+  await configure(DUAL_STACK_POOLS + layer2Yaml('single', '192.168.10.199/32', 'autoAssign: false'))
+  await apply(NAMESPACES + webServers('web'))
+  await kubectl('rollout', 'status', '--namespace=default', 'daemonset/web')
+  await apply(dualStackService('lan', 'web', 'lan') + dualStackService('bgp', 'web', 'bgp'))
+  await isRoutedTo(frr, 'bgp', NODES)
+  for (const address of [...(await addressesOf('lan')), ...(await addressesOf('bgp'))]) await reach(address)
+})
+after(() => frr?.stop())
+
+describe('without high availability', () => {
+  // The last test of the file sees that the objects are gone.
+  test('a killed command leaves its objects, and a second run says so', async () => {
+    const child = await startUntilMoving('killed')
+    child.kill('SIGKILL')
+    const { code, stderr } = await client.exec([...COMMAND, '--yes', '-n', 'killed'])
+    assert.match(`${code} ${stderr}`, /^2 .*Job killed\/metallbctl-test exists: another test runs, or was killed/s)
+    assert.match(await objectsIn('killed'), /service\/metallbctl-test\n/)
+  })
+
+  passesHealthyNetworks(false)
+
+  test('Ctrl-C removes everything', async () => {
+    const child = await startUntilMoving('restricted')
+    child.kill('SIGINT')
+    assert.deepEqual(await once(child, 'exit'), [2, null])
+    assert.doesNotMatch(await objectsIn('restricted'), /service\/|pod\//)
+    await until(async () => (await objectsIn('restricted')) === '', 'the objects to be gone')
+  })
+
+  test('it creates nothing without consent, on a node, with a full pool, or without a permission', async () => {
+    await refuses(client, [], 2, /there is no terminal to ask on: add --yes$/)
+    await refuses(node('node2'), ['--yes'], 2, /a test from node node2 proves nothing/)
+
+    await apply(serviceYaml('holder', 'web', '', fromPool('single')))
+    await addressesOf('holder')
+    await refuses(client, ['--yes', '--pool=single'], 2, /the test gets no address: .*single.*exhausted/)
+
+    const config = JSON.parse(await kubectl('config', 'view', '--raw', '--output=json'))
+    config.users[0].user = { token: await kubectl('create', 'token', 'default', '--namespace=default') }
+    const file = join(dir, 'powerless.kubeconfig')
+    writeFileSync(file, JSON.stringify(config), { mode: 0o600 })
+    const sentence = /the user needs permission to create jobs in namespace restricted$/
+    await refuses(client, ['--yes', `--kubeconfig=${file}`], 4, sentence)
+  })
+
+  test('it fails at a standby node whose port does not reach the client', async t => {
+    t.after(() => dropFrames(plan, []))
+    await dropFrames(plan, [
+      ['node2', 'client'],
+      ['client', 'node2'],
+    ])
+    const result = await testFrom(t, client)
+    assert.equal(statusesOf(result), 'node1 pass, node2 fail, node3 pass')
+    assert.equal(result.code, 1)
+    assert.notEqual(result.nodes[1]!.diagnosis!.verdict.status, 'pass')
+  })
+
+  test('it fails at the second node behind a router that ignores gratuitous ARP', async t => {
+    const behind = await clientBehindRouter(plan)
+    t.after(() => sysctl(router, 'net.ipv4.conf.eth0.drop_gratuitous_arp=0'))
+    await sysctl(router, 'net.ipv4.conf.eth0.drop_gratuitous_arp=1')
+    await sh(router, 'ip neighbor flush dev eth0')
+    const result = await testFrom(t, behind, 'node1', 'node2')
+    assert.deepEqual([result.nodes[0]!.hasServed, result.nodes[1]!.status, result.code], [true, 'fail', 1])
+    assert.deepEqual(result.leftOut, [{ nodes: ['node3'], reason: 'other nodes were named' }])
+  })
+
+  test('it says that this machine may have no route, if no node answers', async t => {
+    const behind = await clientBehindRouter(plan)
+    t.after(() => sh(behind, 'ip route delete unreachable 192.168.10.192/26'))
+    await sh(behind, 'ip route add unreachable 192.168.10.192/26')
+    const { code, verdict } = await testFrom(t, behind, 'node1')
+    assert.match(`${code} ${verdict.summary}`, /^2 No node answered, so this machine may have no route/)
+  })
+
+  test('it fails at the node whose routes the router rejects', async t => {
+    const filter = `neighbor ${node('node3').address} route-map reject in`
+    const inFamily = ['configure terminal', 'router bgp 64513', 'address-family ipv4 unicast']
+    t.after(() => frr.ask(...inFamily, `no ${filter}`))
+    await frr.ask('configure terminal', 'route-map reject deny 10')
+    await frr.ask(...inFamily, filter)
+    const result = await testFrom(t, client, '--pool=bgp')
+    assert.equal(statusesOf(result), 'node1 pass, node2 pass, node3 fail')
+    assert.equal(result.code, 1)
+  })
+})
+
+describe('with high availability', () => {
+  before(async () => {
+    await applyComponent('high-availability')
+    await isRoutedTo(frr, 'bgp', NODES)
+  })
+
+  passesHealthyNetworks(true)
+
+  test('it fails at the node whose port filters source addresses', async t => {
+    const lan = { netns: plan.switch }
+    t.after(() => sh(lan, 'nft delete table bridge guard'))
+    const allowed = `${node('node2').address}, 192.168.10.200-192.168.10.250, 10.244.0.0/16, 203.0.113.0/24`
+    const chain = `type filter hook prerouting priority 0; iifname node2 ip saddr != { ${allowed} } drop`
+    await sh(lan, `nft 'table bridge guard { chain c { ${chain}; }; }'`)
+    const result = await testFrom(t, client)
+    assert.equal(statusesOf(result), 'node1 pass, node2 fail, node3 pass')
+    assert.match(result.nodes[1]!.problem!, /^the open connection broke in the move from node1/)
+    assert.equal(result.code, 1)
+  })
+})
+
+test("Kubernetes removes a killed command's objects by itself", async () => {
+  await until(async () => (await objectsIn('killed')) === '', 'the objects to be gone')
+})
