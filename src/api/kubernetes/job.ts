@@ -2,7 +2,7 @@
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export interface JobResource extends KubeObject {
-  spec?: { ttlSecondsAfterFinished?: number }
+  spec?: { activeDeadlineSeconds?: number; ttlSecondsAfterFinished?: number }
   /** Numbers of Pods. */
   status?: { succeeded?: number; failed?: number }
 }

@@ -9,7 +9,7 @@ import { allocatorOf, clusterFamilies, withClusterIPs } from '../explain/index.t
 import { NotTested } from '../failed.ts'
 import type { Situation } from '../maintenance/index.ts'
 import { installedClass } from '../source/index.ts'
-import { type ServiceSettings, serviceOf } from './objects.ts'
+import { NAME, type ServiceSettings, serviceOf } from './objects.ts'
 
 export interface AddressRequest {
   readonly namespace: string
@@ -30,7 +30,9 @@ export interface Prediction {
 /** @throws NotTested */
 export function predictAddress({ facts: { cluster }, state }: Situation, request: AddressRequest): Prediction {
   const lbClass = installedClass(cluster.pods)
-  const others = cluster.services.map(parseService).filter(service => handlesClass(service, lbClass))
+  // The Service of an earlier run may still exist, which shows when this one is created.
+  const isOther = ({ key }: Service) => key !== `${request.namespace}/${NAME}`
+  const others = cluster.services.map(parseService).filter(one => isOther(one) && handlesClass(one, lbClass))
   const { allocator } = allocatorOf(cluster, state.config, others)
   const requireSafe = (address: Address) => requireUnclaimed(address, allocator, others)
 

@@ -68,6 +68,21 @@ test('ten nodes are tested, unless more are named', () => {
   assert.equal(planOf(sketch, { nodes: all }).pods.length, 12)
 })
 
+test('the node with the lowest address comes first', () => {
+  const nodeAt = (name: string, address: string) => [
+    anObject('v1', 'Node', name, { status: { addresses: [{ type: 'InternalIP', address }] } }),
+    aPod('speaker', name),
+  ]
+  const objects = [...nodeAt('a', '192.168.1.10'), ...nodeAt('b', '192.168.1.9')]
+  const { pods } = planOf({ objects, view: { members: ['a', 'b'], reports: {} } })
+  assert.equal(pods.map(({ node }) => node).join(), 'b,a')
+})
+
+test('the Service of a run that was killed does not count as a holder of the address', () => {
+  const { settings } = planOf({ services: [{ name: 'metallbctl-test', ip: '10.0.0.1' }] })
+  assert.equal(settings.pool, 'p')
+})
+
 test('connections should be kept between nodes whose agents do that, in one subnet', () => {
   const agents = (nodes: string[]) => nodes.map(node => aPod('return-path', node, ['--keep-connections-port=7948']))
   const { keepsConnections } = planOf({ objects: agents(['n1', 'n2']), view: { reports: {} } })

@@ -1,7 +1,7 @@
 /** What the test will do, decided before it creates anything. */
 import { type ClusterState, explainBgp, explainLayer2, type NodeReport } from '../../core/announcement/index.ts'
 import { groupBy } from '../../core/collections/sets.ts'
-import { BITS, formatAddress } from '../../core/ip/index.ts'
+import { type Address, BITS, compareAddresses, formatAddress } from '../../core/ip/index.ts'
 import type { Service } from '../../core/kubernetes/service.ts'
 import { formatReason, type Reason } from '../../core/reasons/reason.ts'
 import { NotTested } from '../failed.ts'
@@ -11,6 +11,7 @@ import { type AddressRequest, type Prediction, predictAddress } from './address.
 import type { PodSettings } from './objects.ts'
 
 const MAX_NODES = 10
+const UNKNOWN_ADDRESS: Address = { family: 'ipv4', value: 0n }
 
 export interface TestRequest extends AddressRequest {
   /** Empty: the first ten that may announce the address. */
@@ -56,7 +57,7 @@ export function planTest(situation: Situation, request: TestRequest): TestPlan {
   return {
     settings,
     requireSafe,
-    pods: nodes.map(podOn),
+    pods: byAddress(nodes, situation.state).map(podOn),
     leftOut,
     usesBgp,
     keepsConnections: (from, to) =>
@@ -112,6 +113,15 @@ function chooseNodes(objections: Objections, named: readonly string[]): { nodes:
   const rest = able.filter(node => !nodes.includes(node))
   const reason = named.length > 0 ? 'other nodes were named' : `only ${MAX_NODES} nodes are tested unless you name more`
   return { nodes, leftOut: rest.length > 0 ? [{ nodes: rest, reason }, ...leftOut] : leftOut }
+}
+
+/**
+ * The packets of a kept connection visit the nodes that have connections, beginning with the lowest address. So in a
+ * move from the first node of this order they cross no third node, whose faults would show in the wrong row.
+ */
+function byAddress(names: readonly string[], { nodes }: ClusterState): string[] {
+  const addressOf = (name: string) => nodes.get(name)?.internalAddresses?.[0] ?? UNKNOWN_ADDRESS
+  return names.toSorted((a, b) => compareAddresses(addressOf(a), addressOf(b)))
 }
 
 /** A node passes packets only to its neighbours. Without reports, the nodes are taken to be on one link. */

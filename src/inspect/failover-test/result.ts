@@ -49,9 +49,9 @@ export function verdictOf({ address, nodes, leftOut }: Omit<TestResult, 'verdict
     const summary = `No node answered, so this machine may have no route to ${address}, or none to its port ${PORT}.`
     return { status: 'unknown', summary }
   }
-  if (failed.length > 0) return { status: 'fail', summary: `Failover to ${shortList(failed)} does not work.` }
+  if (failed.length > 0) return { status: 'fail', summary: `The test fails at ${shortList(failed)}.` }
   if (nodes.length === 1)
-    return { status: 'unknown', summary: `Failover was not tested, because that needs a second node.` }
+    return { status: 'unknown', summary: 'Failover was not tested, because that needs a second node.' }
   if (unknown.length > 0) return { status: 'unknown', summary: `Failover to ${shortList(unknown)} was not tested.` }
   const others = leftOut.flatMap(group => group.nodes).length
   const rest = others === 0 ? '' : ` The test has left out ${counted(others, 'node')}.`

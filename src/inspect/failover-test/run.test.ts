@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { endpointSlices, jobs, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
+import { endpointSlices, type JobResource, jobs, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
 import { KubeError, type Stream, type StreamEvents } from '../../ports/index.ts'
 import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
 import { FakeClock } from '../../testing/system/fake-clock.ts'
@@ -67,13 +67,16 @@ function aWorld(network: Network = {}) {
     return { write: () => Boolean(later(answer)), destroy } as unknown as Stream
   }
 
-  const interruption = Promise.withResolvers<never>()
+  let interrupt = (_: Error) => {}
+  const interrupted = new Promise<never>((_, reject) => {
+    interrupt = reject
+  })
   const steps: string[] = []
   const host = {
     kube,
     clock,
     streams: { connect },
-    interrupted: interruption.promise,
+    interrupted,
     report: (step: string) => void steps.push(step),
     diagnose: async () => ({ subject: `endpoint on ${[...endpoints]}` }) as Diagnosis,
   }
@@ -100,7 +103,7 @@ function aWorld(network: Network = {}) {
     return running
   }
   const objects = async () => (await Promise.all([kube.list(jobs), kube.list(services), kube.list(pods)])).flat()
-  return { kube, clock, plan, steps, run, objects, interrupt: interruption.reject }
+  return { kube, clock, plan, steps, run, objects, interrupt }
 }
 
 const rowsOf = ({ nodes }: TestResult) =>
@@ -109,7 +112,7 @@ const rowsOf = ({ nodes }: TestResult) =>
 test('every node gets the address from another one, and nothing is left', async () => {
   const world = aWorld({ lagMs: 500 })
   const result = await world.run()
-  assert.deepEqual(rowsOf(result), ['n1 pass n3', 'n2 pass n1', 'n3 pass n2'])
+  assert.deepEqual(rowsOf(result), ['n1 pass n2', 'n2 pass n1', 'n3 pass n1'])
   for (const { move } of result.nodes) {
     assert.ok(Math.abs(move!.failedMs - 500) <= 50, `${move!.failedMs} ms`)
     assert.equal(move!.hasKeptConnection, false)
@@ -119,9 +122,14 @@ test('every node gets the address from another one, and nothing is left', async 
 })
 
 const cases: [string, Network, rows: string[], verdict: RegExp][] = [
-  ['the first node is unreachable', { unreachable: ['n1'] }, ['n1 fail -', 'n2 pass n3', 'n3 pass n2'], /^fail .* n1 /],
-  ['the second is', { unreachable: ['n2'] }, ['n1 pass n3', 'n2 fail n1', 'n3 pass n1'], /^fail .* n2 /],
-  ['the last is', { unreachable: ['n3'] }, ['n1 pass n2', 'n2 pass n1', 'n3 fail n2'], /^fail .* n3 /],
+  [
+    'the first node is unreachable',
+    { unreachable: ['n1'] },
+    ['n1 fail -', 'n2 pass n3', 'n3 pass n2'],
+    /^fail .* n1\./,
+  ],
+  ['the second is', { unreachable: ['n2'] }, ['n1 pass n3', 'n2 fail n1', 'n3 pass n1'], /^fail .* n2\./],
+  ['the last is', { unreachable: ['n3'] }, ['n1 pass n2', 'n2 pass n1', 'n3 fail n1'], /^fail .* n3\./],
   ['all are', { nodes: ['n1', 'n2'], unreachable: ['n1', 'n2'] }, ['n1 fail -', 'n2 fail -'], /^unknown .* no route/],
   ['clients follow after 8 s', { nodes: ['n1', 'n2'], lagMs: 8000 }, ['n1 unknown -', 'n2 fail n1'], /^fail /],
   ['routers do', { nodes: ['n1', 'n2'], lagMs: 8000, usesBgp: true }, ['n1 pass n2', 'n2 pass n1'], /^pass /],
@@ -156,7 +164,7 @@ test('the Job owns the other objects, and its deadline stays ahead of a long tes
     const [job, ...owned] = await world.objects()
     if (job === undefined) return
     for (const { metadata } of owned) assert.equal(metadata.ownerReferences?.[0]?.uid, job.metadata.uid)
-    const leftS = job.spec.activeDeadlineSeconds - world.clock.monotonic() / 1000
+    const leftS = (job as JobResource).spec!.activeDeadlineSeconds! - world.clock.monotonic() / 1000
     assert.ok(leftS > 60 && leftS <= LIFETIME_S + 1, `${leftS} s`)
   })
   assert.ok(world.clock.monotonic() > LIFETIME_S * 1000)

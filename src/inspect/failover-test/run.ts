@@ -68,15 +68,16 @@ async function testNodes(
     const diagnosis = await waiter.finish(host.diagnose(`${plan.settings.namespace}/${NAME}`, address))
     results.set(node, { ...result, diagnosis })
   }
-  for (const node of running) await test(node)
 
-  // The first node got the address without a move, and so did each one after a node that failed.
-  const served = running.filter(node => results.get(node)!.hasServed)
-  for (const node of served.filter(one => results.get(one)!.move === undefined)) {
-    const other = served.find(one => one !== node)
-    if (other === undefined) break
-    if (mover.serving === undefined || mover.serving === node) await bringTo(other)
-    if (mover.serving !== undefined) await test(node)
+  // Each node gets the address from the first one that has served, so that one broken node cannot make others fail.
+  // That first node is tested when the address returns to it.
+  let first: string | undefined
+  for (const node of running) {
+    if (first !== undefined && mover.serving !== first) await bringTo(first)
+    await test(node)
+    if (mover.serving !== node) continue
+    if (first === undefined) first = node
+    else if (results.get(first)!.move === undefined) await test(first)
   }
   return names.map(node => results.get(node)!)
 }
