@@ -87,7 +87,7 @@ const TABLE: readonly Row[] = [
   ['cluster/planes', 'weekly', 4.4, 'cluster --cluster planes'],
   ['cluster/keeping', 'weekly', 4.2, 'cluster --cluster keeping'],
   ['cluster/keeping-ipt', 'weekly', 3.2, 'cluster --cluster keeping-ipt'],
-  ['cluster/servers', 'weekly', 3.1, 'cluster --cluster servers'],
+  ['cluster/servers', 'weekly', 5.5, 'cluster --cluster servers'],
   ['cluster/backends', 'weekly', 2, 'cluster --cluster backends'],
   ['cluster/workers', 'weekly', 5.1, 'cluster --cluster workers'],
   ['cluster/pair', 'weekly', 3.5, 'cluster --cluster pair'],

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { endpointSlices } from '../../../src/api/index.ts'
+import { type EndpointSliceResource, endpointSlices } from '../../../src/api/index.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
 import {
   addressesOf,
@@ -79,9 +79,18 @@ async function hasNoRules(name: string): Promise<boolean> {
   return !(await sh(node(name), 'nft list tables')).includes('metallb-avoid-dead-nodes')
 }
 
+const namesNode = ({ endpoints }: EndpointSliceResource, name: string) =>
+  endpoints?.some(({ nodeName }) => nodeName === name)
+
 async function hasEndpointOn(name: string): Promise<boolean> {
   const slices = await kube.list(endpointSlices, { namespace: 'default' })
-  return slices.some(({ endpoints }) => endpoints?.some(({ nodeName }) => nodeName === name))
+  return slices.some(slice => namesNode(slice, name))
+}
+
+async function isInAllSlicesOf(service: string, name: string): Promise<boolean> {
+  const labelSelector = `kubernetes.io/service-name=${service}`
+  const slices = await kube.list(endpointSlices, { namespace: 'default', labelSelector })
+  return slices.every(slice => namesNode(slice, name))
 }
 
 /** Only a kubelet that starts creates its Node. */
@@ -148,7 +157,8 @@ describe('avoiding dead nodes', () => {
 
   const retired = NODES.at(-1)!
 
-  test('a node that is drained, switched off and deleted is avoided until its Pods are no endpoints', async t => {
+  /** Returns for how long the node's Pod was still an endpoint after the deletion. */
+  async function retire(t: TestContext): Promise<number> {
     const addresses = await addressesOf(await serviceOn('node1'))
     await kubectl('drain', retired, '--ignore-daemonsets', '--delete-emptydir-data')
     const fresh = new NewConnections(addresses)
@@ -160,8 +170,7 @@ describe('avoiding dead nodes', () => {
     const failedAt = Date.now()
     await sleep(VERDICT_MS)
     await kubectl('delete', 'node', retired)
-    await sleep(QUIET_MS)
-    assert.ok(await hasEndpointOn(retired), 'the Pod outlasts its Node')
+    const deletedAt = Date.now()
     await until(async () => !(await hasEndpointOn(retired)), 'Kubernetes to remove the endpoints')
     const removedAt = Date.now()
     await until(() => fresh.knownUntil > removedAt + QUIET_MS, 'the last connections to end')
@@ -172,19 +181,31 @@ describe('avoiding dead nodes', () => {
     t.diagnostic(`${summary}; the endpoints were removed after ${removedAt - failedAt} ms`)
     assert.ok(lastMs <= boundMs('avoided-crash'), summary)
     await until(() => hasNoRules('node1'), 'the rules to go')
+    return removedAt - deletedAt
+  }
+
+  test('a node that is drained, switched off and deleted is avoided until its Pods are no endpoints', async t => {
+    assert.ok((await retire(t)) > QUIET_MS, 'the Pod outlasts its Node')
   })
 
   test('a deleted Node that still runs keeps its traffic, also without its speaker', async t => {
-    const [address] = await addressesOf(await serviceOn('node1'))
+    const service = await serviceOn('node1')
+    const [address] = await addressesOf(service)
     const flow = await flowTo(t, address!, retired)
     t.after(() => registerAgain(retired))
     await kubectl('delete', 'node', retired)
     await faults.inject('speaker-frozen', retired)
     await sleep(QUIET_MS + VERDICT_MS)
     assert.ok(await hasNoRules('node1'))
-    // Kubernetes itself drops the endpoint whenever it next writes the EndpointSlice.
+    // Kubernetes itself drops the endpoint from each Service that it still had to update.
     const { movedAt } = flow
-    if (await hasEndpointOn(retired)) assert.equal(movedAt, undefined)
+    if (await isInAllSlicesOf(service, retired)) assert.equal(movedAt, undefined)
     else t.diagnostic('Kubernetes has removed the endpoint already')
   })
+
+  if (HAS_OTHER_SERVERS)
+    test('with high availability, such a retired node is avoided as well', async t => {
+      await applyComponent('high-availability')
+      await retire(t)
+    })
 })
