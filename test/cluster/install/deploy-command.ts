@@ -36,6 +36,13 @@ export async function mustDeploy(t: TestContext, ...args: string[]): Promise<str
   return stdout
 }
 
+/** The indented lines below the line that begins with this title. */
+export function commandsAfter(title: string, output: string): string {
+  const [, lines] = new RegExp(`^${title}.*((?:\\n .*)+)`, 'm').exec(output) ?? []
+  assert.ok(lines, `no commands follow "${title}" in:\n${output}`)
+  return lines
+}
+
 /** Presses Ctrl-C as soon as `list` shows an object. Returns the error output. */
 export async function interruptDeploy(flags: readonly string[], list: () => Promise<string>): Promise<string> {
   const [program = '', ...args] = [...DEPLOY, ...flags, '--yes']

@@ -26,6 +26,7 @@ import { NewConnections, request } from '../../framework/traffic/new-connections
 import { until } from '../../framework/until.ts'
 import { ECHO_CONTAINER, serviceYaml, webServers, workloadYaml } from '../../framework/workloads/index.ts'
 import {
+  commandsAfter,
   deploy,
   images,
   interruptDeploy,
@@ -49,6 +50,8 @@ const QUIET_MS = 4000
 const importPods = () => kubectl('get', 'pods', IMPORT_SELECTOR, '--output=name')
 
 describe('npm run deploy', () => {
+  let installed = ''
+
   before(prepareNodes)
 
   test('it shows the plan, and changes nothing in a dry run or without an answer', async () => {
@@ -83,7 +86,7 @@ describe('npm run deploy', () => {
     const [node, old] = [machine('node3'), 'metallb.invalid/speaker:old']
     await images(node, 'tag', '--force', BUSYBOX_IMAGE, old)
     await images(node, 'label', old, 'io.cri-containerd.pinned=pinned')
-    await mustDeploy(t, ...ADDRESSES, '--set', 'controller.logLevel=warn')
+    installed = await mustDeploy(t, ...ADDRESSES, '--set', 'controller.logLevel=warn')
     assert.equal(await importPods(), '')
     const { tag } = (await releaseValues()).speaker.image
     const pinned = await images(node, 'list', '--quiet', 'labels."io.cri-containerd.pinned"==pinned,name~=metallb')
@@ -96,6 +99,11 @@ describe('npm run deploy', () => {
     symlinkSync(resolve('examples'), join(dir, 'examples'))
     const output = await shell([`cd ${dir}`, ...commandsOf(FIRST_STEPS, '3. A Service')].join('\n'))
     assert.match(output, /client=/)
+  })
+
+  test('the commands that the installer has printed find no problem', async t => {
+    t.diagnostic(await shell(`${commandsAfter('To check it', installed)} --wait`))
+    t.diagnostic(await shell(`${commandsAfter('To test the failover', installed)} --yes 2>&1`))
     await shell('kubectl delete deployment web --cascade=foreground')
   })
 

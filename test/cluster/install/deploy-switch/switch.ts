@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { kubectl, shell } from '../../../framework/kubernetes/cluster.ts'
-import { deploy, mustDeploy } from '../deploy-command.ts'
+import { commandsAfter, deploy, mustDeploy } from '../deploy-command.ts'
 import { hasGoodStatus, runsOurs } from './pods.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import { LOG_LEVEL, type Upstream } from './upstream.ts'
@@ -75,13 +75,6 @@ export async function refusalOf(...args: string[]): Promise<string> {
   assert.match(stderr, /Nothing in the cluster was changed/)
   assert.equal(await versions(), before)
   return stdout + stderr
-}
-
-/** The indented lines below the line that begins with this title. */
-export function commandsAfter(title: string, output: string): string {
-  const [, lines] = new RegExp(`^${title}.*((?:\\n .*)+)`, 'm').exec(output) ?? []
-  assert.ok(lines, `no commands follow "${title}" in:\n${output}`)
-  return lines
 }
 
 const specsOf = (upstream: Upstream): Promise<string> => upstream.workloads('jsonpath={.items[*].spec}')
