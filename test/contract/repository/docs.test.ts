@@ -69,6 +69,12 @@ test('`kubectl apply -k deploy` applies every manifest', () => {
   }
 })
 
+test('the table of deploy/README.md lists exactly its folders', () => {
+  const [table] = readFileSync('deploy/README.md', 'utf8').split('\n## ')
+  const listed = table!.match(/^\| `[^|]*/gm)!.flatMap(cell => cell.match(/[a-z0-9-]+/g)!)
+  assert.deepEqual(listed.sort(), globSync('*/', { cwd: 'deploy' }).sort())
+})
+
 test('links lead to files and headings that exist', () => {
   const links = [...PAGES, ...globSync('{src,test}/**/README.md')].flatMap(linkedFiles)
   assert.ok(links.length > 500)
