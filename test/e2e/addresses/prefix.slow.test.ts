@@ -34,7 +34,7 @@ describe('an IPv6 prefix that changes', { skip }, () => {
       await scene.servicesHave(to, from)
       await scene.allAnswer(to)
     })
-    await eventually(async () => assert.deepEqual(await scene.owners(to), owners))
+    for (const net of [from, to]) await eventually(async () => assert.deepEqual(await scene.owners(net), owners))
     await scene.keepOnly(to)
     return `the new address responded after ${ms} ms; ${summary}`
   }
