@@ -106,7 +106,7 @@ const TABLE: readonly Row[] = [
   ['cluster/upstream', 'weekly', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'weekly', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'weekly', 3.9, 'cluster --cluster rollout'],
-  ['cluster/test-command', 'weekly', 7, 'cluster --cluster test-command'],
+  ['cluster/test-command', 'weekly', 5.2, 'cluster --cluster test-command'],
   ['cluster/open', 'weekly', 3.6, 'cluster --cluster open'],
   ['cluster/returning', 'weekly', 1.6, 'cluster --cluster returning'],
   ['cluster/fail-back', 'weekly', 2.8, 'cluster --cluster fail-back'],

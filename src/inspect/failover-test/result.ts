@@ -37,8 +37,10 @@ export function resultOf(node: string, arrival: Arrival, plan: Pick<TestPlan, 'k
     return withProblem('fail', `new connections did not reach it ${when}`)
   }
   if (move === undefined) return withProblem('unknown', 'it served, but the address could not come from another node')
-  if (!move.hasKeptConnection && plan.keepsConnections(move.from, node))
-    return withProblem('fail', `the open connection broke in the move from ${move.from}, although it should be kept`)
+  if (!move.hasKeptConnection && plan.keepsConnections(move.from, node)) {
+    const next = `see whether the port of ${node} drops packets with another host's source address`
+    return withProblem('fail', `the open connection broke in the move from ${move.from}, and should be kept: ${next}`)
+  }
   return { node, status: 'pass', ...arrival }
 }
 

@@ -20,7 +20,6 @@ import {
   owner,
   plan,
   reach,
-  rolledOut,
   router,
 } from '../../framework/kubernetes/cluster.ts'
 import { applyComponent, install } from '../../framework/kubernetes/installation.ts'
@@ -202,9 +201,6 @@ describe('with high availability', () => {
     const allowed = `${node('node2').address}, 192.168.10.200-192.168.10.250, 10.244.0.0/16, 203.0.113.0/24`
     const chain = `type filter hook prerouting priority 0; iifname node2 ip saddr != { ${allowed} } drop`
     await sh(lan, `nft 'table bridge guard { chain c { ${chain}; }; }'`)
-    // The agents would notice the filter only at their next probe, after up to a minute.
-    await kubectl('rollout', 'restart', 'daemonset/return-path')
-    await rolledOut()
     const result = await testFrom(t, client)
     assert.equal(statusesOf(result), 'node1 pass, node2 fail, node3 pass')
     assert.match(result.nodes[1]!.problem!, /^the open connection broke in the move from node1/)
