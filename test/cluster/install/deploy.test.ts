@@ -25,6 +25,7 @@ import { noneBreaks, OpenConnections } from '../../framework/traffic/connections
 import { NewConnections, request } from '../../framework/traffic/new-connections.ts'
 import { until } from '../../framework/until.ts'
 import { ECHO_CONTAINER, serviceYaml, webServers, workloadYaml } from '../../framework/workloads/index.ts'
+import { assertPageShows } from '../shared/shown-output.ts'
 import {
   commandsAfter,
   deploy,
@@ -101,10 +102,12 @@ describe('npm run deploy', () => {
     assert.match(output, /client=/)
   })
 
-  test('the commands that the installer has printed find no problem', async t => {
-    t.diagnostic(await shell(`${commandsAfter('To check it', installed)} --wait`))
-    t.diagnostic(await shell(`${commandsAfter('To test the failover', installed)} --yes 2>&1`))
-    await shell('kubectl delete deployment web --cascade=foreground')
+  test('the installer, and the commands that it has printed, show what the guides show', async t => {
+    t.after(() => shell('kubectl delete deployment web --cascade=foreground'))
+    assertPageShows('docs/guide/install.md', 'npm run deploy -- --addresses 192.168.1.240-250', installed)
+    assertPageShows(FIRST_STEPS, 'metallbctl status', await shell(`${commandsAfter('To check it', installed)} --wait`))
+    const tested = await shell(`${commandsAfter('To test the failover', installed)} --yes 2>&1`)
+    assertPageShows(FIRST_STEPS, 'metallbctl test', tested)
   })
 
   test('a Service answers, also when its node is cut off', async t => {
