@@ -335,6 +335,7 @@ tools:
   - inspect/console
   - inspect/diagnose
   - inspect/explain
+  - inspect/failover-test
   - inspect/files
   - inspect/maintenance
   - inspect/plan
