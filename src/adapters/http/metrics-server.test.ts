@@ -205,6 +205,20 @@ test('a certificate that does not match its key is logged once, and the old one 
   assert.equal(log.lines.filter(({ level }) => level === 'error').length, 1)
 })
 
+test('a server without a directory for its certificate does not poll', async t => {
+  const { clock } = await open(t, { certDir: '' })
+  assert.equal(clock.armed, 0)
+})
+
+test('a certificate is served if its directory appears after the start', async t => {
+  const dir = certDir(t, selfSigned(['a'], Date.now()))
+  const later = join(dir.path, 'later')
+  const { server, clock } = await open(t, { certDir: later })
+  symlinkSync(dir.path, later)
+  clock.advance(5_000)
+  assert.equal(await serialNumber(server.port), new X509Certificate(dir.pair.cert).serialNumber)
+})
+
 const refuse: Authorize = async () => ({ status: 401, text: 'Unauthorized' })
 
 async function getPlain(port: number, path: string, host = '127.0.0.1'): Promise<[number, string]> {

@@ -1,5 +1,6 @@
 /** HTTPS server for metrics and other data that needs authorisation. */
 import { X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import type { Server } from 'node:http'
 import type { Server as TlsServer } from 'node:https'
 import { tmpdir } from 'node:os'
@@ -65,6 +66,8 @@ export function listenAddresses(...hosts: string[]): string[] | undefined {
   return [...new Set(hosts.map(host => (host === 'localhost' ? '127.0.0.1' : host)))]
 }
 
+const DEFAULT_CERT_DIR = join(tmpdir(), 'k8s-metrics-server', 'serving-certs')
+
 export class MetricsServer implements Task {
   readonly name = 'metrics server'
   readonly #options: MetricsServerOptions
@@ -75,7 +78,7 @@ export class MetricsServer implements Task {
   constructor(options: MetricsServerOptions) {
     const { clock, log, certDir, certFiles: files } = options
     this.#options = options
-    const dir = certDir || join(tmpdir(), 'k8s-metrics-server', 'serving-certs')
+    const dir = certDir || DEFAULT_CERT_DIR
     this.#certificate = new CertificateDirectory({ clock, log, dir, ...(files && { files }) })
   }
 
@@ -85,7 +88,7 @@ export class MetricsServer implements Task {
   }
 
   async start(): Promise<void> {
-    const { tls, hosts = [undefined], plainPaths, clock } = this.#options
+    const { tls, hosts = [undefined], plainPaths, certDir, certFiles, clock } = this.#options
     const pair = this.#certificate.read() ?? selfSigned(['localhost', '127.0.0.1'], clock.now())
     this.#port = this.#options.port
     for (const host of hosts) {
@@ -95,6 +98,8 @@ export class MetricsServer implements Task {
       this.#port = await listen(server, this.#port, host)
     }
     this.#reportFingerprint(pair)
+    // A volume is mounted before its container starts. Without one, polling would wake an idle daemon for nothing.
+    if (!certDir && certFiles === undefined && !existsSync(DEFAULT_CERT_DIR)) return
     this.#certificate.watch(pair => {
       for (const server of this.#servers) (server as TlsServer).setSecureContext({ ...tls, ...pair })
       this.#reportFingerprint(pair)
