@@ -1,17 +1,18 @@
 // Measures what an idle node costs on real Kubernetes: three nodes, the manifest with high availability, and many
-// layer 2 Services, from 135 seconds after the last change. With --upstream, that program then replaces our speakers
-// and node agents, and the target is that both together use at most a tenth more CPU time than it. Needs root.
+// layer 2 Services, from 135 seconds after the last change. Needs root, and an otherwise idle machine.
+// With --upstream, a second cluster then gets upstream's manifest and the same Services. The target is that our speaker
+// and node agent together use at most a tenth more CPU time than upstream's speaker.
 // With --ingresses it measures fast endpoint removal instead, without and with the back ends of so many Ingresses.
-// Run: npm run bench -- idle-cluster [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM | --ingresses=N]
+// Run: npm run bench -- idle-cluster [--services=1000] [--minutes=2] [--threads] [--upstream | --ingresses=N]
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
-import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { must, run } from '../src/lab/index.ts'
-import { metallbArchive } from '../test/framework/kubernetes/setup/images.ts'
+import { busyboxArchive, metallbArchive, upstreamArchive } from '../test/framework/kubernetes/setup/images.ts'
+import { NEWEST_UPSTREAM } from '../test/framework/kubernetes/setup/releases.ts'
 import {
   type ClusterOptions,
   onClient,
@@ -20,6 +21,7 @@ import {
   startCluster,
 } from '../test/framework/kubernetes/setup/start.ts'
 import { until } from '../test/framework/until.ts'
+import { needsUpstream, readUpstream } from '../test/framework/upstream-files.ts'
 import {
   ALL_BY_LAYER_2,
   ingressYaml,
@@ -28,22 +30,22 @@ import {
   WEB_CONTAINER,
   workloadYaml,
 } from '../test/framework/workloads/index.ts'
-import { difference, memoryOf, pssMiBOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
+import { difference, memoryOf, pssMiBOf, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
   options: {
     services: { type: 'string', default: '1000' },
-    minutes: { type: 'string', default: '1' },
+    // Go collects garbage every two minutes in an idle program, so a single minute has either all of that or none.
+    minutes: { type: 'string', default: '2' },
     threads: { type: 'boolean', default: false },
     ingresses: { type: 'string' },
-    upstream: { type: 'string' },
+    upstream: { type: 'boolean', default: false },
   },
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
 const WITH_HIGH_AVAILABILITY = 'deploy/all-in-one/metallb-native-high-availability.yaml'
 const WITHOUT_HIGH_AVAILABILITY = 'deploy/all-in-one/metallb-native.yaml'
 const POOL = '10.200.0.0/18'
-const UPSTREAM_IN_POD = '/upstream-speaker'
 /** A speaker repeats its gratuitous packets for two minutes after it has taken addresses from another one. */
 const SETTLE_MS = 135_000
 const MAX_RATIO = 1.1
@@ -53,12 +55,46 @@ const count = Number(given.services)
 
 const CONFIGURATION =
   poolYaml('lan', POOL) + ALL_BY_LAYER_2 + workloadYaml('DaemonSet', 'web', { containers: [WEB_CONTAINER] })
+const USED_SERVICES = { 'a request to each Service': () => createServices().then(useServices) }
 
 const kubectlCommand = (args: string) => [...onClient(CLUSTER), 'kubectl', ...args.split(' ')]
 const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input, timeoutMs: SLOW_MS })
 
-async function install(): Promise<void> {
-  await kubectl(`apply -f ${given.ingresses === undefined ? WITH_HIGH_AVAILABILITY : WITHOUT_HIGH_AVAILABILITY}`)
+/** Each installation gets a cluster of its own, so that none finds objects that another has left. */
+interface Installation {
+  readonly manifest: string
+  readonly images: () => Promise<string[]>
+  /** A measurement follows each of these. */
+  readonly changes: Record<string, () => Promise<unknown>>
+}
+
+function ours(): Installation {
+  const images = async () => [await metallbArchive()]
+  if (given.ingresses === undefined)
+    return { manifest: readFileSync(WITH_HIGH_AVAILABILITY, 'utf8'), images, changes: USED_SERVICES }
+  return {
+    manifest: readFileSync(WITHOUT_HIGH_AVAILABILITY, 'utf8'),
+    images,
+    changes: {
+      '--fast-endpoint-removal': () =>
+        Promise.all([createServices(), createIngresses(), enable('fast-endpoint-removal')]),
+      '--remove-backend-endpoints': () => enable('remove-backend-endpoints'),
+    },
+  }
+}
+
+function upstream(): Installation {
+  const { skip } = needsUpstream()
+  if (skip) throw new Error(skip)
+  return {
+    manifest: readUpstream('metallb-native.yaml', NEWEST_UPSTREAM),
+    images: async () => [await upstreamArchive([NEWEST_UPSTREAM]), await busyboxArchive()],
+    changes: USED_SERVICES,
+  }
+}
+
+async function install(manifest: string): Promise<void> {
+  await kubectl('apply -f -', manifest)
   await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
   const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
   await until(isConfigured, 'the webhook to answer')
@@ -83,25 +119,6 @@ async function useServices(): Promise<void> {
   )
 }
 
-/** Upstream's program runs in the Pods of our speakers. It needs permissions that ours does not have. */
-async function switchToUpstream(program: string): Promise<void> {
-  const mount = { name: 'program', mountPath: UPSTREAM_IN_POD }
-  const spec = {
-    containers: [{ name: 'speaker', command: [UPSTREAM_IN_POD], volumeMounts: [mount] }],
-    volumes: [{ name: 'program', hostPath: { path: resolve(program), type: 'File' } }],
-  }
-  const patch = JSON.stringify({ spec: { template: { spec } } })
-  await kubectl(
-    'create clusterrolebinding upstream --clusterrole=cluster-admin --serviceaccount=metallb-system:speaker',
-  )
-  await kubectl('delete --namespace=metallb-system daemonset/return-path')
-  await kubectl(`apply -f ${WITHOUT_HIGH_AVAILABILITY} --selector=component=speaker`)
-  await kubectl(`patch --namespace=metallb-system daemonset/speaker --patch=${patch}`)
-  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
-  // It writes its events and status objects at a limited rate.
-  for (const { pid } of daemons()) await quiet(pid)
-}
-
 /** Each names two Services. */
 async function createIngresses(): Promise<void> {
   const ingress = (n: number) => ingressYaml(`site-${n}`, [`idle-${n % count}`, `idle-${(n + 1) % count}`])
@@ -119,20 +136,6 @@ async function enable(component: string): Promise<void> {
   await kubectl(`rollout status ${controller}`)
 }
 
-/** A measurement follows each of these. */
-function changes(): Record<string, () => Promise<unknown>> {
-  if (given.ingresses !== undefined)
-    return {
-      '--fast-endpoint-removal': () =>
-        Promise.all([createServices(), createIngresses(), enable('fast-endpoint-removal')]),
-      '--remove-backend-endpoints': () => enable('remove-backend-endpoints'),
-    }
-  return {
-    'a request to each Service': () => createServices().then(useServices),
-    ...(given.upstream !== undefined && { 'the switch to upstream': () => switchToUpstream(given.upstream!) }),
-  }
-}
-
 const isSpeaker = ({ name }: { name: string }) => name.includes('speaker')
 
 /** The processes of MetalLB, found by the control groups of the nodes. */
@@ -148,7 +151,8 @@ function daemons(): { name: string; pid: number }[] {
 }
 
 function programOf(commandLine: string): string | undefined {
-  if (commandLine.startsWith(UPSTREAM_IN_POD)) return "upstream's speaker"
+  const ofUpstream = /^\/(speaker|controller)\0/.exec(commandLine)?.[1]
+  if (ofUpstream) return `upstream's ${ofUpstream}`
   if (commandLine.includes('metallb.js\0return-path\0')) return 'node agent'
   return /metallb\.js\0(speaker|controller)\0/.exec(commandLine)?.[1]
 }
@@ -172,6 +176,8 @@ async function measureMinute(title: string) {
   return { title, load: loadavg()[0]!, daemons: used }
 }
 
+type Minute = Awaited<ReturnType<typeof measureMinute>>
+
 const total = (threads: readonly ThreadUsage[], key: 'cpuMs' | 'wakeUps') =>
   threads.reduce((sum, thread) => sum + thread[key], 0)
 
@@ -179,7 +185,7 @@ function rowOf(title: string, threads: readonly ThreadUsage[], memory = ''): str
   return [title, total(threads, 'cpuMs').toFixed(0), (total(threads, 'wakeUps') / 60).toFixed(1), memory]
 }
 
-function print({ title, load, daemons }: Awaited<ReturnType<typeof measureMinute>>): void {
+function print({ title, load, daemons }: Minute): void {
   const rows = daemons.flatMap(({ name, threads, memory }) => {
     const shown = given.threads ? threads.filter(({ wakeUps }) => wakeUps > 0) : []
     return [
@@ -191,40 +197,44 @@ function print({ title, load, daemons }: Awaited<ReturnType<typeof measureMinute
   console.log(table([header, ...rows]))
 }
 
+async function measure({ manifest, images, changes }: Installation): Promise<Minute[]> {
+  const minutes: Minute[] = []
+  try {
+    console.log(`building the images, starting a cluster and creating ${count} Services`)
+    await startCluster(CLUSTER, await images())
+    await install(manifest)
+    for (const [name, change] of Object.entries(changes)) {
+      await change()
+      await sleep(SETTLE_MS)
+      for (let minute = 1; minute <= Number(given.minutes); minute++) {
+        minutes.push(await measureMinute(`minute ${minute} after ${name}`))
+        print(minutes.at(-1)!)
+      }
+    }
+  } finally {
+    await removeCluster(CLUSTER)
+  }
+  return minutes
+}
+
+/** The mean of one process in one minute. */
+function meanCpuMs(minutes: readonly Minute[], program: string): number {
+  const processes = minutes.flatMap(({ daemons }) => daemons).filter(({ name }) => name.startsWith(program))
+  const threads = processes.flatMap(({ threads }) => threads)
+  return total(threads, 'cpuMs') / processes.length
+}
+
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => removeCluster(CLUSTER).finally(() => process.exit(1)))
-const minutes = []
-try {
-  console.log(`building the images, starting a cluster and creating ${count} Services`)
-  await startCluster(CLUSTER, [await metallbArchive()])
-  await install()
-  for (const [name, change] of Object.entries(changes())) {
-    await change()
-    await sleep(SETTLE_MS)
-    for (let minute = 1; minute <= Number(given.minutes); minute++) {
-      minutes.push(await measureMinute(`minute ${minute} after ${name}`))
-      print(minutes.at(-1)!)
-    }
-  }
-} finally {
-  await removeCluster(CLUSTER)
-}
+const minutes: Minute[] = []
+for (const installation of given.upstream ? [ours(), upstream()] : [ours()])
+  minutes.push(...(await measure(installation)))
 const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
-const measured = minutes.flatMap(({ daemons }) => daemons)
-function meanCpuMsOf(program: string): number {
-  const processes = measured.filter(({ name }) => name.startsWith(program))
-  return (
-    total(
-      processes.flatMap(({ threads }) => threads),
-      'cpuMs',
-    ) / processes.length
-  )
-}
-if (given.upstream !== undefined) {
-  const oursMs = meanCpuMsOf('speaker') + meanCpuMsOf('node agent')
-  const upstreamMs = meanCpuMsOf('upstream')
+if (given.upstream) {
+  const oursMs = meanCpuMs(minutes, 'speaker') + meanCpuMs(minutes, 'node agent')
+  const upstreamMs = meanCpuMs(minutes, "upstream's speaker")
   console.log(`A node needs ${oursMs.toFixed(0)} ms in a minute, and ${upstreamMs.toFixed(0)} ms with upstream.`)
   if (oursMs > MAX_RATIO * upstreamMs) process.exitCode = 1
 }
