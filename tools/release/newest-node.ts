@@ -1,5 +1,5 @@
 // Fails while npm has a newer Node.js of the major version in package.json, whose security fixes the images would lack.
-// CI does not run it, because its result changes without a commit.
+// It runs weekly, and neither CI nor a release waits for it, because its result changes without a commit.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 

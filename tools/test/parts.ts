@@ -26,7 +26,6 @@ const TABLE: readonly Row[] = [
   ['cluster/deploy-twice', 'ci', 1.1, 'cluster --cluster deploy-twice'],
 
   // Publishing waits for these, which guard installation, upgrade and rollback, and the images on other machines.
-  ['newest-node', 'release', 0.1, 'newest-node'],
   ['slow/package', 'release', 2.8, 'slow test/e2e/packaging/package.slow.test.ts'],
   ['slow/release', 'release', 2.5, 'slow test/e2e/packaging/release.slow.test.ts'],
   ['cluster/switch', 'release', 6, 'cluster --cluster switch'],
@@ -40,6 +39,7 @@ const TABLE: readonly Row[] = [
   ['kernel/5.10-amd64', 'release', 2, 'guest-nodes test/kernel/nodes/5.10-amd64.test.ts'],
   ['kernel/6.12-arm64', 'release', 2, 'guest-nodes test/kernel/nodes/6.12-arm64.test.ts'],
 
+  ['newest-node', 'weekly', 0.1, 'newest-node'],
   ['extended', 'weekly', 14.6, 'extended'],
   ['debian/12', 'weekly', 31, 'debian bookworm'],
   ['debian/13', 'weekly', 21.5, 'debian trixie'],

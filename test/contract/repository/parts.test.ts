@@ -115,11 +115,11 @@ test('the weekly tier runs every cluster and every slow file', () => {
   assert.deepEqual(listed.sort(), calls.sort())
 })
 
-test('a release waits for the newest Node.js and for the upgrade, and runs only fixed seeds', () => {
+test('a release waits for the upgrade but not for the newest Node.js, and runs only fixed seeds', () => {
   const names = partsOf('release').map(({ name }) => name)
   const upgrade = CLUSTERS.find(({ scenarios }) => scenarios.includes('helm-upgrade'))!
-  for (const name of ['newest-node', `cluster/${upgrade.name}`]) assert.ok(names.includes(name), name)
-  assert.ok(partsOf('ci').every(({ name }) => name !== 'newest-node'))
+  assert.ok(names.includes(`cluster/${upgrade.name}`))
+  assert.equal(PARTS.find(({ name }) => name === 'newest-node')?.tier, 'weekly')
   const commands = partsOf('release').map(({ command }) => command)
   const random = commands.filter(command => /(simulation|robustness)\/run/.test(command))
   for (const command of random) assert.match(command, /--(seed|ci|release|pairs)\b/)
