@@ -4,7 +4,7 @@
 caller=$PWD
 source "$(dirname "$0")/setup.sh"
 
-RELEASES=(0.13.12 0.14.9 0.15.3 0.16.1 0.16.2)
+mapfile -t RELEASES < <(grep '^[0-9]' tools/upstream-releases.txt)
 GATEWAY_API=1.5.1
 
 [ $# = 1 ] && [ -n "$1" ] || stop "usage: bash tools/upstream-files.sh FOLDER"

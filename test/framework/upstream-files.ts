@@ -1,7 +1,8 @@
 /** What upstream installs, from the folder in UPSTREAM_MANIFESTS. CONTRIBUTING.md says how to fill one. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 
+const LIST = 'tools/upstream-releases.txt'
 const FOLDER = process.env.UPSTREAM_MANIFESTS
 const RELEASES = resolve(FOLDER ?? '', 'releases')
 const OPERATOR = resolve(FOLDER ?? '', 'operator')
@@ -17,26 +18,33 @@ interface Needs {
 }
 
 /** The set-up does not fetch these files, so their absence is a reason to skip in CI too. */
-function needs(folder: string, what: string): Needs {
-  const isThere = Boolean(FOLDER) && existsSync(folder)
+function needs(folders: readonly string[], what: string): Needs {
+  const isThere = Boolean(FOLDER) && folders.every(folder => existsSync(folder))
   return { skip: !isThere && `this clone lacks ${what}: see UPSTREAM_MANIFESTS in CONTRIBUTING.md` }
 }
 
-export const needsUpstream = (): Needs => needs(RELEASES, "the files of upstream's releases")
-/** For a test to which the nearest release is of no use. */
-export const needsUpstreamRelease = (version: string): Needs =>
-  needs(join(RELEASES, version), `the files of upstream ${version}`)
-export const needsGatewayApi = (): Needs => needs(GATEWAY_API_CRDS, 'the CRDs of the Gateway API')
-export const NEEDS_UPSTREAM_OPERATOR = needs(OPERATOR, "the files of upstream's operator")
+export function needsUpstream(): Needs {
+  const folders = upstreamVersions().map(version => join(RELEASES, version))
+  return needs(folders, "the files of upstream's releases")
+}
 
-/** The releases in the folder, such as `0.16.1`, the newest last. */
+/** For a test to which the nearest release is of no use. */
+export function needsUpstreamRelease(version: string): Needs {
+  if (upstreamVersions().includes(version)) return needsUpstream()
+  return { skip: `this clone lacks the files of upstream ${version}, which ${LIST} does not name` }
+}
+
+export const needsGatewayApi = (): Needs => needs([GATEWAY_API_CRDS], 'the CRDs of the Gateway API')
+export const NEEDS_UPSTREAM_OPERATOR = needs([OPERATOR], "the files of upstream's operator")
+
+/** The releases whose files the tests read, such as `0.16.1`, the newest last. */
 export function upstreamVersions(): string[] {
-  return readdirSync(RELEASES).sort(new Intl.Collator('en', { numeric: true }).compare)
+  return readFileSync(LIST, 'utf8').match(/^\d.*/gm) ?? []
 }
 
 export const newestUpstream = (): string => upstreamVersions().at(-1)!
 
-/** For a version that the folder lacks, this is the file of the nearest release with the tag of the images replaced. */
+/** For a version that the list lacks, this is the file of the nearest release with the tag of the images replaced. */
 export function readUpstream(file: ReleaseFile, version = newestUpstream()): string {
   const release = nearestRelease(version)
   const text = readFileSync(join(RELEASES, release, file), 'utf8')
@@ -54,7 +62,7 @@ function nearestRelease(version: string): string {
   const distance = (name: string): number => Math.abs(patchOf(name) - patchOf(version))
   const sameMinor = upstreamVersions().filter(name => minorOf(name) === minorOf(version))
   const [nearest] = sameMinor.sort((a, b) => distance(a) - distance(b))
-  if (nearest === undefined) throw new Error(`${RELEASES} has no release of ${minorOf(version)}: see CONTRIBUTING.md`)
+  if (nearest === undefined) throw new Error(`${LIST} names no release of ${minorOf(version)}`)
   return nearest
 }
 

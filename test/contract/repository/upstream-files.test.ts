@@ -42,6 +42,12 @@ test('a folder is filled, also after a failed download, and tests read it', {
   assert.deepEqual(readdirSync(folder), ['gateway-api', 'releases'])
   assert.equal(readFileSync(join(folder, 'gateway-api/routes.yaml'), 'utf8'), '')
 
+  // The tests read exactly what was downloaded, even if the folder has a further release.
+  const downloaded = readdirSync(join(folder, 'releases'))
+  mkdirSync(join(folder, 'releases/0.15.2'))
+  const versions = "require('./test/framework/upstream-files.ts').upstreamVersions().join()"
+  assert.equal((await must([process.execPath, '--print', versions], { env })).trim(), downloaded.join())
+
   const read = (file: string) => {
     const script = `require('./test/framework/upstream-files.ts').readUpstream('${file}', '0.15.2')`
     return must([process.execPath, '--print', script], { env })
