@@ -52,6 +52,7 @@ async function idleAgent() {
   const interfaces = new FakeInterfaces()
   interfaces.set({ ...LINK, carrier: true } as never)
   const verdictChanges = new Listeners()
+  const problems = { update: mock.fn((_current: { code: string }[]) => {}) }
   const agent = new KeepConnections({
     clock,
     kernel,
@@ -64,7 +65,7 @@ async function idleAgent() {
     network: { setting: () => '1' },
     dataPlane: { current: () => ({ kind: 'netfilter' }) },
     metrics: { gauge: () => ({ set: () => {} }) },
-    problems: { update: () => {} },
+    problems,
   } as never)
   agent.start()
   await clock.advanceAsync(21_000, 250)
@@ -73,7 +74,7 @@ async function idleAgent() {
   kernel.held.mock.resetCalls()
   sent.length = 0
   const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
-  return { agent, clock, kernel, kube, events, arrivals, interfaces, verdictChanges, sent, hasSent }
+  return { agent, clock, kernel, kube, events, arrivals, interfaces, verdictChanges, problems, sent, hasSent }
 }
 
 test('an idle agent wakes only to renew its lease, and writes no rule and decodes no set', async () => {
@@ -137,4 +138,22 @@ test('an agent whose rules are refused stays ready, and answers the speaker in t
   clock.advance(10_000)
   arrivals.notify({ data: headerOf('query'), from: '127.0.0.1' })
   assert.deepEqual([agent.ready(), hasSent('query')], [true, true])
+})
+
+test('after a kernel error the agent tries again every 2 s, until the rules are written', async () => {
+  const { clock, kernel, kube, problems } = await idleAgent()
+  const hasKernelError = () =>
+    problems.update.mock.calls.at(-1)!.arguments[0].some(({ code }) => code === 'kernelError')
+  kernel.install.mock.mockImplementation(() => assert.fail('refused'))
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.201' }] } }
+  kube.put(services, { metadata: { name: 'dns', namespace: 'default' }, spec: { type: 'LoadBalancer' }, status })
+  await clock.advanceAsync(1000, 1)
+  assert.deepEqual([kernel.install.mock.callCount(), hasKernelError()], [1, true])
+  clock.advance(2000)
+  assert.deepEqual([kernel.install.mock.callCount(), hasKernelError()], [2, true])
+
+  kernel.install.mock.mockImplementation(() => {})
+  clock.advance(2000)
+  assert.deepEqual([kernel.install.mock.callCount(), hasKernelError()], [3, false])
+  assert.equal(kernel.install.mock.calls[2]!.arguments[0].addresses.length, 2)
 })
