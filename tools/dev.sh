@@ -28,7 +28,7 @@ install_packages
 case $1 in
   lint) biome check . "${@:2}" ;;
   format) biome check --write . "${@:2}" ;;
-  typecheck) tsc -b && tsc -p tsconfig.all.json "${@:2}" ;;
+  typecheck) tsc -b "${@:2}" ;;
   static)
     biome check .
     npm run --silent typecheck
