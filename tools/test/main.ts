@@ -1,25 +1,37 @@
-/** Chooses parts of the table in parts.ts by the arguments of `npm test`, and runs or lists them. */
+/** Runs the files that the arguments of `npm test` name, or runs or lists parts of the table in parts.ts. */
 import { spawnSync } from 'node:child_process'
-import { relative } from 'node:path'
-import { parseArgs } from 'node:util'
+import { globSync } from 'node:fs'
 import { isNamed, PARTS, type Part, partsOf, TIERS } from './parts.ts'
 import { Results } from './results.ts'
 import { runParts } from './run-parts.ts'
 import { commandOf, RUNNERS, type Runner } from './runners.ts'
+import { filesOf, NODE_OPTIONS, NODE_USAGE, readArguments, refuse } from './selection.ts'
 import { runnerOfFiles } from './suites.ts'
 import { listOf, summaryOf } from './summary.ts'
 
 const USAGE = `usage: npm test -- [OPTION …] [PART or GROUP …]
-       npm test -- FILE.test.ts …
   --tier TIER   without a name, the parts of ${TIERS.join(', ')} (default: commit)
   --list        lists all parts, or the chosen ones, and runs none; --json prints only their names
   --summary     shows their latest results
   --resume      leaves out those that have passed
-  --quiet       writes their output to build/tests/PART.log`
+  --quiet       writes their output to build/tests/PART.log
+usage: npm test -- [OPTION …] FILE or FOLDER …
+${NODE_USAGE}`
+
+const FLAG = { type: 'boolean', default: false } as const
+const PART_OPTIONS = {
+  tier: { type: 'string' },
+  list: FLAG,
+  json: FLAG,
+  summary: FLAG,
+  resume: FLAG,
+  quiet: FLAG,
+  'without-quick': FLAG,
+} as const
 
 const args = process.argv.slice(2)
 if (args[0] === '--runner') callRunner(RUNNERS[args[1] as keyof typeof RUNNERS], args.slice(2))
-else if (args[0]?.endsWith('.test.ts')) runFiles(args)
+else if (namesFiles()) runFiles()
 else await runTable()
 
 /** The scripts such as `npm run test:cluster` pass their arguments on. */
@@ -27,14 +39,38 @@ function callRunner(runner: Runner, args: readonly string[]): void {
   process.exitCode = spawnSync('bash', ['-c', commandOf(runner, args)], { stdio: 'inherit' }).status ?? 1
 }
 
-function runFiles(files: readonly string[]): void {
-  const scenario = files.map(file => /test\/cluster\/(?:.+\/)?(.+)\.test\.ts$/.exec(file)?.[1]).find(Boolean)
+/** Refuses a name that is neither a part nor a path, and a mixture of both kinds. */
+function namesFiles(): boolean {
+  const { positionals: names, tokens } = readArguments({ ...PART_OPTIONS, ...NODE_OPTIONS }, USAGE)
+  const isPart = (name: string) => PARTS.some(part => isNamed(part, name))
+  const paths = names.filter(name => !isPart(name))
+  const unknown = paths.find(path => globSync(path).length === 0)
+  if (unknown !== undefined) refuse(`there is no part, file or folder '${unknown}': npm test -- --list shows the parts`)
+
+  const hasPaths = paths.length > 0
+  const part = names.find(isPart)
+  if (hasPaths && part !== undefined) refuse(`the part '${part}' cannot run together with '${paths[0]}'`)
+  for (const token of tokens)
+    if (token.kind === 'option' && !(token.name in (hasPaths ? NODE_OPTIONS : PART_OPTIONS)))
+      refuse(`${token.rawName} is only for ${hasPaths ? 'parts' : 'files and folders'}\n${USAGE}`)
+  return hasPaths
+}
+
+function runFiles(): void {
+  const { positionals: paths, tokens } = readArguments(NODE_OPTIONS, USAGE)
+  const files = filesOf(paths)
+  const scenario = files
+    .map(file => /^test\/(?:faults\/)?cluster\/(?:.+\/)?(.+)\.test\.ts$/.exec(file)?.[1])
+    .find(Boolean)
   if (scenario !== undefined) refuse(`a scenario needs its cluster: npm run test:cluster -- ${scenario}`)
-  callRunner(RUNNERS[runnerOfFiles(files.map(file => relative('.', file)))], files)
+  const options = tokens
+    .filter(token => token.kind === 'option')
+    .map(({ rawName, value }) => (value === undefined ? rawName : `${rawName}=${value}`))
+  callRunner(RUNNERS[runnerOfFiles(files)], [...options, ...files])
 }
 
 async function runTable(): Promise<void> {
-  const { values, positionals: names } = readArguments()
+  const { values, positionals: names } = readArguments(PART_OPTIONS, USAGE)
   const tier = values.tier ?? (values.list ? 'weekly' : 'commit')
   const chosen = names.length > 0 ? partsNamed(names) : partsOfTier(tier)
   const parts = chosen.filter(({ name }) => !(values['without-quick'] && name === 'quick'))
@@ -51,35 +87,10 @@ async function runTable(): Promise<void> {
   }
 }
 
-function readArguments() {
-  const flag = { type: 'boolean', default: false } as const
-  const options = {
-    tier: { type: 'string' },
-    list: flag,
-    json: flag,
-    summary: flag,
-    resume: flag,
-    quiet: flag,
-    'without-quick': flag,
-  } as const
-  try {
-    return parseArgs({ options, allowPositionals: true })
-  } catch (error) {
-    return refuse(`${(error as Error).message}\n${USAGE}`)
-  }
-}
-
 function partsNamed(names: readonly string[]): Part[] {
-  const unknown = names.find(name => !PARTS.some(part => isNamed(part, name)))
-  if (unknown !== undefined) refuse(`there is no part '${unknown}': npm test -- --list shows them`)
   return PARTS.filter(part => names.some(name => isNamed(part, name)))
 }
 
 function partsOfTier(name: string): Part[] {
   return partsOf(TIERS.find(tier => tier === name) ?? refuse(`there is no tier '${name}', only ${TIERS.join(', ')}`))
-}
-
-function refuse(message: string): never {
-  console.error(`metallb: ${message}`)
-  process.exit(2)
 }

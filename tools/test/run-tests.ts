@@ -1,4 +1,5 @@
-// Runs a suite of suites.ts, or the given files, with Node's own runner: run-tests.ts SUITE [FILE …]
+// Runs a suite of suites.ts, or the given files and folders, with Node's own runner:
+//   run-tests.ts SUITE [OPTION …] [FILE or FOLDER …]
 // With CI=true a skipped test fails the run, unless it lacks what no set-up can install (see NOT_INSTALLABLE).
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,6 +9,7 @@ import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { groupTests } from './groups.ts'
 import { appendReport, countsOf, notTested, type Skipped } from './report.ts'
+import { filesOf, NODE_OPTIONS, NODE_USAGE, readArguments } from './selection.ts'
 import { SUITES } from './suites.ts'
 
 /** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
@@ -35,13 +37,15 @@ const OUTPUT_CHARACTERS = 4000
 /** A feature of the kernel, or data that is no part of every clone. */
 const NOT_INSTALLABLE = /(kernel|clone) lacks/
 
-const [name = 'unit', ...patterns] = process.argv.slice(2)
+const { values: options, positionals } = readArguments(NODE_OPTIONS, NODE_USAGE)
+const [name = 'unit', ...paths] = positionals
+const hasOptions = Object.keys(options).length > 0
 const suite = SUITES[name]
 if (suite === undefined) {
   console.error(`no such suite: ${name} (there are ${Object.keys(SUITES).join(', ')})`)
   process.exit(2)
 }
-const files = patterns.length > 0 ? patterns.flatMap(pattern => globSync(pattern)) : suite
+const files = paths.length > 0 ? filesOf(paths) : suite
 if (files.length === 0) {
   console.error(`suite ${name} has no test files: a run without tests is a failure`)
   process.exit(1)
@@ -60,7 +64,7 @@ const failures: string[] = []
 /** What Node's runner adds to the error of a test. Only the error of a whole file says how its process ended. */
 type TestError = Error & { failureType?: string; exitCode?: number | null; signal?: string | null }
 
-async function runFiles(files: string[], concurrency: number): Promise<void> {
+async function runFiles(files: readonly string[], concurrency: number): Promise<void> {
   if (files.length === 0) return
   const stream = run({
     files,
@@ -68,9 +72,13 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
     timeout: FILE_TIMEOUT_MS,
     execArgv: EXEC_ARGV,
     forceExit: name === 'cluster',
+    testNamePatterns: options['test-name-pattern'],
+    watch: options.watch,
+    coverage: options['experimental-test-coverage'],
+    coverageExcludeGlobs: ['**/*.test.ts', import.meta.filename],
   })
   stream.on('test:pass', ({ name: test, skip, details, file }) => {
-    if ((details.type === 'suite' && skip === undefined) || test === file) return
+    if ((details.type === 'suite' && skip === undefined) || resolve(test) === file) return
     if (skip === undefined) passed++
     else skipped.push({ test, reason: skip === true ? 'no reason given' : String(skip) })
   })
@@ -95,7 +103,7 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
     if (file === undefined || ms < SLOW_FILE_MS) return
     console.log(`${Math.round(ms / 1000)} s: ${relative(file.startsWith(groups) ? groups : '.', file)}`)
   })
-  const verbose = process.env.VERBOSE === 'true'
+  const verbose = hasOptions || process.env.VERBOSE === 'true'
   if (verbose) stream.compose(spec).pipe(process.stdout)
   else stream.resume()
   await finished(stream)
@@ -104,8 +112,14 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
 // The scenarios of a cluster take turns with it.
 const alone = files.filter(file => name === 'cluster' || ALONE.includes(file))
 const together = files.filter(file => !alone.includes(file))
-await runFiles(groupTests(together, groups), name === 'long' ? CONCURRENCY.long : CONCURRENCY.other)
-for (const file of alone) await runFiles([file], 1)
+const concurrency = name === 'long' ? CONCURRENCY.long : CONCURRENCY.other
+if (hasOptions) {
+  // Watch mode and coverage need a single run. In a group, the name filter would match the names of the files too.
+  await runFiles(files, alone.length > 0 ? 1 : concurrency)
+} else {
+  await runFiles(groupTests(together, groups), concurrency)
+  for (const file of alone) await runFiles([file], 1)
+}
 for (const failure of failures) console.error(`\n✖ ${failure}`)
 const report = { passed, failed: failures.length, skipped }
 appendReport(report)
@@ -113,4 +127,6 @@ for (const line of notTested(skipped)) console.log(line)
 const forbidden = process.env.CI === 'true' ? skipped.filter(({ reason }) => !NOT_INSTALLABLE.test(reason)) : []
 for (const { test } of forbidden) console.error(`in CI this test must not be skipped: ${test}`)
 console.log(`${name}: ${countsOf(report)}`)
-process.exit(failures.length > 0 || forbidden.length > 0 || passed + skipped.length === 0 ? 1 : 0)
+const isEmpty = passed + failures.length + skipped.length === 0
+if (isEmpty) console.error('no test ran, and a run without tests is a failure')
+process.exit(failures.length > 0 || forbidden.length > 0 || isEmpty ? 1 : 0)

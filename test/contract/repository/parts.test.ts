@@ -66,7 +66,10 @@ test('arguments choose a part, a group or a tier, and none means the quick part'
   assert.deepEqual(chosen('debian', 'cluster/frr'), ['debian/12', 'debian/13', 'cluster/frr'])
   assert.deepEqual(chosen('--tier=ci').slice(0, 3), ['static', 'quick', 'long'])
   const { status, stderr } = npmTest('clus')
-  assert.deepEqual([status, stderr], [2, "metallb: there is no part 'clus': npm test -- --list shows them\n"])
+  assert.deepEqual(
+    [status, stderr],
+    [2, "metallb: there is no part, file or folder 'clus': npm test -- --list shows the parts\n"],
+  )
 })
 
 test('a single file gets only the programs that it needs', () => {
