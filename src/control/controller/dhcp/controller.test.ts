@@ -170,7 +170,7 @@ test('after a step of the clock, as when a machine resumes, the lease is renewed
   assert.ok(Date.parse(setup.leases[0]!.status!.expiresAt!) > setup.clock.now())
 })
 
-test('a speaker that starts with a wrong clock keeps the address until the lease ends, without the server', async () => {
+test('a speaker that starts with a wrong clock keeps the address until the lease ends, with no server', async () => {
   const setup = new DhcpSetup()
   for (const node of ['n1', 'n2']) setup.clockOffsetsMs.set(node, -DAY_MS)
   await withWeb(setup)

@@ -226,8 +226,8 @@ export class LeaseClient {
   }
 
   /**
-   * The monotonic clock stands still while a machine is suspended, so the lease may be older than it seems. After a step
-   * of the API server's clock, the renewal stores times that fit it.
+   * The monotonic clock stands still while a machine is suspended, so the lease may be older than it seems. After a
+   * step of the API server's clock, the renewal stores times that fit it.
    */
   #renewAfterClockStep(): void {
     const { clock, serverClock } = this.#options
