@@ -18,8 +18,19 @@ install_for_quick() {
   fi
 }
 
+# Without br_netfilter, a Pod cannot reach a Service whose Pod is on the same node: the reply crosses the bridge untranslated.
+# The module needs no sysctl, because each new network namespace starts with its own bridge-nf-call-* set to 1.
+load_br_netfilter() {
+  [ ! -d /proc/sys/net/bridge ] || return 0
+  echo "metallb: loading the kernel module br_netfilter"
+  # A container has no modules for modprobe. Asked for an unknown interface, the kernel loads the host's module of that name.
+  ip link show dev br_netfilter >/dev/null 2>&1 || true
+  [ -d /proc/sys/net/bridge ] || stop "the kernel did not load br_netfilter: run 'modprobe br_netfilter' on the host"
+}
+
 install_for_faults() {
   install_for_lab
+  load_br_netfilter
   install_debian clang=clang dnsmasq=dnsmasq-base
 }
 
@@ -49,6 +60,7 @@ install_for_cluster() {
   install_helm_3
   install_oldest_node
   install_for_lab
+  load_br_netfilter
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"

@@ -8,6 +8,7 @@ export const KERNEL_TESTS: Readonly<Record<string, readonly string[]>> = {
   'test/e2e/layer2/stacked-interfaces.test.ts': ['VLAN', 'bond', 'bridge', 'macvlan'],
   'test/e2e/node-agent/return-path-kernel.test.ts': ['IPVS'],
   'test/kernel/cgroups.test.ts': ['cgroup v2'],
+  'test/kernel/br-netfilter.test.ts': ['br_netfilter'],
 }
 
 /** The programs that these tests start. They look for them beside their own bundle. */
