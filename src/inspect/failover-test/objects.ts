@@ -10,7 +10,7 @@ export const PORT = 80
 export const LIFETIME_S = 120
 
 /** The Pods with this label are the Service's endpoints. */
-export const ENDPOINT_LABEL = 'metallb.io/test-endpoint'
+export const ENDPOINT_LABEL = `${NAME}-endpoint`
 export const POD_SELECTOR = `app.kubernetes.io/name=${NAME}`
 
 const LABELS = { 'app.kubernetes.io/name': NAME }
