@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 
-/** The guides show the addresses of a home network. */
-const inGuideNetwork = (text: string) => text.replaceAll('192.168.10.', '192.168.1.')
+/** The guides show a home network, and a context with the name `lan`. */
+const inGuideNetwork = (text: string) =>
+  text.replaceAll('192.168.10.', '192.168.1.').replaceAll('context testbed', 'context lan')
 const withoutTimes = (text: string) => text.replace(/\b[\d.]+ s\b/g, 'N s')
 
 /**

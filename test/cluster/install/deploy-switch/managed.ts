@@ -5,9 +5,11 @@ import type { TestContext } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
 import { parseManifests } from '../../../framework/deploy/manifests.ts'
 import { apply, kubectl } from '../../../framework/kubernetes/cluster.ts'
+import { assertPageShows } from '../../shared/shown-output.ts'
 import { mustDeploy } from '../deploy-command.ts'
 import { hasGoodStatusAfterGrant, runsOurs, servesNoPlainMetrics, servesPlainMetrics } from './pods.ts'
-import { refusalOf } from './switch.ts'
+import { GUIDE, refusalOf } from './switch.ts'
+import { nameOf, SHOWN_ADVICE } from './table.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import type { Upstream } from './upstream.ts'
 
@@ -88,7 +90,7 @@ spec: { chartName: metallb/metallb, version: ${row.version}, releaseName: ${rele
 export async function followAdvice(t: TestContext, upstream: Upstream, manager: Manager): Promise<void> {
   t.after(await manager.mark(upstream))
   const before = await upstream.installed()
-  const advice = await adviceFor(t, manager)
+  const advice = await adviceFor(t, upstream, manager)
   const reconcile = async (documents: readonly Advice[]) => {
     await manager.reconcile(upstream, documents)
     await upstream.rolledOut()
@@ -112,12 +114,13 @@ export async function followAdvice(t: TestContext, upstream: Upstream, manager: 
 }
 
 /** The YAML stands between the first two empty lines of the refusal. */
-async function adviceFor(t: TestContext, { name }: Manager): Promise<Advice[]> {
+async function adviceFor(t: TestContext, { row }: Upstream, { name }: Manager): Promise<Advice[]> {
   const refusal = await refusalOf('--switch')
   assert.match(refusal, new RegExp(`${name}.* manages MetalLB`))
   const [, flags, yaml] = /^First run: npm run deploy -- (.*?)$.*?\n\n(.*?)\n\n/ms.exec(refusal) ?? []
   assert.ok(flags && yaml, refusal)
   t.diagnostic(refusal)
+  if (nameOf(row) === nameOf(SHOWN_ADVICE!)) assertPageShows(GUIDE, 'npm run deploy -- --switch --yes', refusal)
   const [, tag = ''] = /\/speaker:(\S+)/.exec(await mustDeploy(t, ...flags.split(' '))) ?? []
   return parseAllDocuments(yaml.replaceAll('TAG', tag)).map(document => document.toJS())
 }

@@ -2,10 +2,14 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { kubectl, shell } from '../../../framework/kubernetes/cluster.ts'
+import { assertPageShows } from '../../shared/shown-output.ts'
 import { commandsAfter, deploy, mustDeploy } from '../deploy-command.ts'
 import { hasGoodStatus, runsOurs } from './pods.ts'
+import { nameOf, SHOWN_SWITCH } from './table.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import { LOG_LEVEL, type Upstream } from './upstream.ts'
+
+export const GUIDE = 'docs/guide/switch.md'
 
 interface SwitchOptions {
   /** Further arguments of the command. */
@@ -25,6 +29,7 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     await upstream.rolledOut()
   })
   assert.doesNotMatch(output, /loses these settings/)
+  if (nameOf(upstream.row) === nameOf(SHOWN_SWITCH!)) assertPageShows(GUIDE, 'npm run deploy -- --switch', output)
   await runsOurs(upstream)
   assert.equal(await upstream.workloads('name'), names)
   const speaker = await speakerSpec(upstream)

@@ -79,6 +79,9 @@ export const ROWS: readonly Row[] = [
 /** The installation that the scenario `install-guards` edits. */
 export const GUARDED_ROW = ROWS.find(({ source, mode }) => source === 'manifests' && mode === 'native')!
 
+/** The guide shows the output of `--switch` for the first row, and the advice for Flux of the second. */
+export const [SHOWN_SWITCH, SHOWN_ADVICE] = ROWS
+
 /** Such as `0.14.9-chart-frr`. */
 export const nameOf = ({ version, source, mode }: Row): string => `${version}-${source}-${mode}`
 
