@@ -56,10 +56,22 @@ const RETURN_INTERVALS = 2
  * A peer that misses two nodes that this node hears has a problem of its own. Its reports do not count as
  * confirmations.
  */
-function unheardBy({ missing, heardMs, intervalMs }: Peer, present: ReadonlyMap<string, number>): string[] {
-  const since = heardMs - RETURN_INTERVALS * intervalMs
-  const wrong = missing.filter(node => (present.get(node) ?? Number.POSITIVE_INFINITY) <= since)
+function unheardBy(peer: Peer, present: ReadonlyMap<string, number>): string[] {
+  const wrong = peer.missing.filter(node => shouldHear(peer, present.get(node)))
   return wrong.length >= Math.min(2, present.size - 1) ? wrong : []
+}
+
+/** Whether the peer has had the time to hear a node that is present since `presentMs`. */
+function shouldHear({ heardMs, intervalMs }: Peer, presentMs = Number.POSITIVE_INFINITY): boolean {
+  return presentMs <= heardMs - RETURN_INTERVALS * intervalMs
+}
+
+/** The evidence also changes when a peer merely goes on missing a node that has returned. */
+export function changesUnheard(before: Peer, after: Peer, peers: ReadonlyMap<string, Peer>): boolean {
+  return after.missing.some(node => {
+    const presentMs = peers.get(node)?.presentMs
+    return shouldHear(before, presentMs) !== shouldHear(after, presentMs)
+  })
 }
 
 /** The assumed number of speakers while no heartbeats arrive. */

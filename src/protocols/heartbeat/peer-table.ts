@@ -1,5 +1,5 @@
 import { type DirectEvidence, type SpeakerStatus, STARTING } from '../../ports/index.ts'
-import { evidenceOf } from './evidence.ts'
+import { changesUnheard, evidenceOf } from './evidence.ts'
 import type { Heartbeat } from './packet.ts'
 import {
   afterPacket,
@@ -259,6 +259,8 @@ export class PeerTable {
   }
 
   #store(peer: Peer): void {
+    const before = this.#peers.get(peer.node)
+    if (before !== undefined && changesUnheard(before, peer, this.#peers)) this.#changes++
     this.#peers.set(peer.node, peer)
     if (peer.expected === 'nothing' && !isGone(peer)) this.#watched.delete(peer.node)
     else this.#watched.set(peer.node, peer)

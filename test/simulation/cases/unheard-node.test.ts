@@ -60,3 +60,13 @@ for (const [name, upstream] of Object.entries({ ours: [], "upstream's": ['node1'
     trial.machine('node2').speaker!.process.stall(2500)
     await trial.throughout(5000, () => trial.ownersAmong(['node1']).join() === before.join())
   })
+
+test('a node that cannot receive loses its addresses, also if a third node returns meanwhile', async () => {
+  const trial = await Trial.start(3)
+  const reconnect = trial.fault('partition', ['node3'], ['node1', 'node2', 'client', 'router'])
+  await trial.world.run(11_500)
+  trial.fault('one-way-loss', ['node2', 'node3', 'client', 'router'], ['node1'])
+  await trial.world.run(2500)
+  reconnect()
+  await trial.within(8000, () => trial.isAmong(['node2', 'node3']))
+})
