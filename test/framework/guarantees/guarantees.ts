@@ -78,9 +78,9 @@ function ownerReturnedFrom(kinds: readonly FaultKind[], address: string, run: Ru
     })
 }
 
-/** After a Node object was deleted, a client returns to the owner whenever it next asks for the address. */
+/** After a hang or the deletion of its Node object, a client returns to the owner when it next asks for the address. */
 function brokenConnection(run: Run, { service, address }: Subject): (moment: Moment) => string[] {
-  const mayReturn = ownerReturnedFrom(service.protocol === 'layer2' ? ['node-deleted'] : [], address, run)
+  const mayReturn = ownerReturnedFrom(service.protocol === 'layer2' ? ['node-deleted', 'node-hangs'] : [], address, run)
   const nextHopAt = (moment: Moment | undefined) => moment?.paths[address]?.[0]?.via
   const hasJustMoved = (moment: Moment) =>
     nextHopAt(moment) !== nextHopAt(run.moments.findLast(({ clockMs }) => clockMs < moment.clockMs))

@@ -1,7 +1,9 @@
 /** A node that wakes from a hang leaves its clients with the nodes that took over, for as long as that is safe. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Setup, servicePlan } from '../setup.ts'
+import { check } from '../../framework/guarantees/index.ts'
+import { plainSetup, type Setup, servicePlan } from '../setup.ts'
+import { simulate } from '../simulate.ts'
 import { Trial } from './trial.ts'
 
 const services = Array.from({ length: 16 }, (_, i) => servicePlan(i, i % 2 ? 'arp' : 'ndp', 'Local'))
@@ -56,3 +58,16 @@ test('clients come back when --quiet-takeover has passed', async () => {
 test('with --quiet-takeover=0, clients come back at once', async () => {
   assert.ok(usesOwners(await afterHang(3, { flags: ['--quiet-takeover=0s'] })))
 })
+
+for (const [name, upstream] of Object.entries({ ours: [], "upstream's": ['node1', 'node2'] }))
+  test(`connections through the node that took over break when their client returns: ${name}`, async () => {
+    const schedule = [
+      { id: 1, kind: 'node-hangs', on: ['node1'], beginMs: 2000, endMs: 17_000 },
+      // This fault is harmless, and only makes the run last until the client asks for the address again.
+      { id: 2, kind: 'service-burst', on: [], beginMs: 60_000, endMs: 120_000 },
+    ] as const
+    const history = await simulate({ setup: { ...plainSetup(2), services, upstream }, schedule })
+    const woke = history.events.findIndex(({ kind }) => kind === 'repair')
+    assert.ok(history.events.slice(woke).some(({ kind }) => kind === 'reset'))
+    if (upstream.length === 0) assert.deepEqual(check(history).violations, [])
+  })
