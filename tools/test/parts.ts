@@ -97,7 +97,7 @@ const TABLE: readonly Row[] = [
   ['cluster/dhcp', 'weekly', 3, 'cluster --cluster dhcp'],
   ['cluster/addresses', 'weekly', 3, 'cluster --cluster addresses'],
   ['cluster/prefix', 'weekly', 2.2, 'cluster --cluster prefix'],
-  ['cluster/diagnose', 'weekly', 27.4, 'cluster --cluster diagnose'],
+  ['cluster/diagnose', 'weekly', 33.2, 'cluster --cluster diagnose'],
   ['cluster/values', 'weekly', 6.7, 'cluster --cluster values'],
   ['cluster/versions', 'weekly', 15, 'cluster --cluster versions'],
   ['cluster/second-day', 'weekly', 14, 'cluster --cluster second-day'],
