@@ -49,7 +49,10 @@ export class PreviousOwnerPlanner {
     const order = this.#planner.orderOf(admitted)
     const own = order.indexOf(node)
     // This node is missing from the order if it is deprioritized. All stopped nodes then come before it.
-    return order.slice(0, own < 0 ? undefined : own).filter(name => this.#stopped.has(name))
+    const before = order.slice(0, own < 0 ? undefined : own)
+    // Balanced placement also moves addresses between running speakers, so only the first node has had the clients.
+    const owners = this.#state.options.balanced ? before.slice(0, 1) : before
+    return owners.filter(name => this.#stopped.has(name))
   }
 
   /**

@@ -79,6 +79,18 @@ test('balanced placement stays even while nodes die', async () => {
   }
 })
 
+test('with balanced placement, clients follow an address between two nodes when a third speaker freezes', async () => {
+  const trial = await Trial.start(3, { ...plainSetup(3, 6), balancedPlacement: true })
+  const before = trial.owners
+  trial.fault('speaker-frozen', ['node2'])
+  await trial.world.run(1000)
+  const after = trial.ownersAmong(trial.except('node2'))
+  assert.ok(before.some((owner, i) => owner !== 'node2' && owner !== after[i]))
+  // The frozen speaker's node still forwards, so it keeps its own clients.
+  const expected = before.map((owner, i) => (owner === 'node2' ? owner : after[i]))
+  assert.deepEqual(trial.used, expected)
+})
+
 test('a node without a health port keeps its addresses when another node opens one', async () => {
   const trial = await Trial.start(3, { hasHealthPort: false })
   await trial.world.run(40_000)
