@@ -2469,7 +2469,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.6.0
+        image: metallb-ts/controller:0.7.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2581,7 +2581,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: metallb-ts/speaker:0.6.0
+        image: metallb-ts/speaker:0.7.0
         livenessProbe:
           failureThreshold: 2
           httpGet:
@@ -2677,7 +2677,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.6.0
+        image: metallb-ts/speaker:0.7.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
