@@ -82,23 +82,4 @@ describe('the installation guide', () => {
     await whenWebhookAnswers(() => follow(UPGRADING, 'Restore the configuration'))
     await hasRoutes(frr, route)
   })
-
-  test('has no section with commands that no test runs', () => {
-    const titlesOf = (page: string) =>
-      readFileSync(page, 'utf8')
-        .split('\n## ')
-        .filter(section => section.includes('```sh'))
-        .map(section => section.split('\n')[0])
-    assert.deepEqual([INSTALL, SWITCH].flatMap(titlesOf), [
-      'Install with one command', // deploy.test.ts
-      'metallbctl', // package.slow.test.ts
-      'Images', // image.test.ts
-      'Install with Helm',
-      'Install from one file',
-      'Switch with one command', // switch.test.ts
-      'Replace only the images', // only-images.test.ts
-      'Switch by hand',
-      'Switch back',
-    ])
-  })
 })

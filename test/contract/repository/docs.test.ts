@@ -50,6 +50,26 @@ test('the metallbctl commands in shell examples exist', () => {
   for (const [line, verb] of used) assert.ok(verbs.has(verb), line)
 })
 
+test('the guides to installing and switching have no section with commands that no test runs', () => {
+  const titlesOf = (page: string) =>
+    readFileSync(page, 'utf8')
+      .split('\n## ')
+      .filter(section => section.includes('```sh'))
+      .map(section => section.split('\n')[0])
+  assert.deepEqual(['docs/guide/install.md', 'docs/guide/switch.md'].flatMap(titlesOf), [
+    'Install with one command', // deploy.test.ts
+    'Install from a release', // release-package.test.ts
+    'metallbctl', // package.slow.test.ts
+    'Images', // image.test.ts
+    'Install with Helm', // install-guide.test.ts
+    'Install from one file', // install-guide.test.ts
+    'Switch with one command', // switch.test.ts
+    'Replace only the images', // only-images.test.ts
+    'Switch by hand', // install-guide.test.ts
+    'Switch back', // install-guide.test.ts
+  ])
+})
+
 test('the npm scripts named in pages exist', () => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'))
   const used = PAGES.flatMap(page => [...readFileSync(page, 'utf8').matchAll(/npm run ([a-z:]+)/g)])
