@@ -104,6 +104,22 @@ test('resets when a node returns fail the test if upstream has none', () => {
   assert.match(failuresOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
 })
 
+const STALLS: [name: string, where: string, upstream: object, ours: Partial<Measurement>, fails: boolean][] = [
+  ['in a return with iptables, where upstream resets', 'two-nodes return', RESET, {}, false],
+  ['in a return with iptables, where upstream loses nothing', 'two-nodes return', KEPT, {}, true],
+  ['in a return with nftables', 'workers return', RESET, {}, true],
+  ['in a failover with iptables', 'two-nodes event', RESET, {}, true],
+  ['with `ha` in a return with iptables', 'two-nodes return', RESET, { installation: 'ha' }, true],
+]
+
+for (const [name, where, upstream, ours, fails] of STALLS)
+  test(`a hang ${name} ${fails ? 'fails' : 'passes'}`, () => {
+    const [cluster = '', phaseName] = where.split(' ')
+    const [phase] = resultOf(upstream, { ...HUNG, ...ours }).phases
+    const result = { cluster, event: 'power-loss', phases: [{ ...phase!, name: phaseName as Phase['name'] }] }
+    assert.match(failuresOf(result).join(), fails ? /5 open connections hang/ : /^$/)
+  })
+
 test('after the boot of a single node, up to 5 s more are tolerated', () => {
   const failuresWith = (cluster: string, seconds: number) =>
     failuresOf({ ...resultOf(SIX_SECONDS, { outages: { ipv4: failing(seconds) } }), cluster, event: 'power-loss-all' })

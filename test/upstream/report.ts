@@ -1,4 +1,5 @@
 /** Lists where ours is worse than upstream, or breaks a guarantee. */
+import { COMPARED_CLUSTERS } from './clusters.ts'
 import { brokenGuarantees } from './guarantees.ts'
 import { type Difference, type EventResult, type Measurement, type Phase, type Service, whyWorse } from './results.ts'
 import { INSTALLATION_TITLES } from './titles.ts'
@@ -15,7 +16,17 @@ export function reasonsOf(ours: Measurement, phase: Phase, result: EventResult):
   const upstream = phase.measurements.find(
     one => one.installation === 'upstream' && serviceTitleOf(one) === serviceTitleOf(ours),
   )!
-  return [...whyWorse(ours, upstream), ...brokenGuarantees(result, phase, ours)]
+  return [...whyWorse(ours, upstream, stallsByChance(ours, phase, result)), ...brokenGuarantees(result, phase, ours)]
+}
+
+/**
+ * An address can return to a node before kube-proxy has written the rules for its first Pod. In iptables mode, the rule
+ * that drops the Service's packets goes some milliseconds before the one that translates them comes. A packet in
+ * between leaves a conntrack entry without translation, so its connection never reaches a Pod that would reset it.
+ */
+function stallsByChance({ installation, policy }: Measurement, phase: Phase, { cluster }: EventResult): boolean {
+  const usesIptables = COMPARED_CLUSTERS.some(({ name, proxy }) => name === cluster && proxy === 'iptables')
+  return usesIptables && phase.name === 'return' && policy === 'Local' && installation === 'default'
 }
 
 export function failuresOf(result: EventResult): string[] {

@@ -126,15 +126,17 @@ export interface Difference {
   readonly extraSeconds?: number
 }
 
-/** Empty if ours is not worse than upstream. */
-export function whyWorse(ours: Measurement, upstream: Measurement): Difference[] {
+/** Empty if ours is not worse than upstream. With `stallsByChance`, a hang is no worse than a reset. */
+export function whyWorse(ours: Measurement, upstream: Measurement, stallsByChance: boolean): Difference[] {
   const reasons = whyNewConnectionsAreWorse(ours, upstream)
   if (ours.open !== undefined && upstream.open !== undefined) {
     // Chance decides how many connections pass through a node, so only "some" and "none" are compared.
     const { reset, hung } = ours.open
-    if (hung > MARGIN_HUNG[ours.policy] && upstream.open.hung === 0)
+    const upstreamLost = upstream.open.reset + upstream.open.hung
+    const upstreamHung = stallsByChance ? upstreamLost : upstream.open.hung
+    if (hung > MARGIN_HUNG[ours.policy] && upstreamHung === 0)
       reasons.push({ figure: 'hung', text: `${hung} open connections hang, and none of upstream's` })
-    if (reset > 0 && upstream.open.reset + upstream.open.hung === 0)
+    if (reset > 0 && upstreamLost === 0)
       reasons.push({ figure: 'reset', text: `${reset} open connections were reset, and none of upstream's` })
   }
   if ((ours.restarts ?? 0) > (upstream.restarts ?? 0))
