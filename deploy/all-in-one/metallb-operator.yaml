@@ -2352,8 +2352,8 @@ spec:
                   ports. Uses the same DaemonSet.
                 type: boolean
               removeBackendEndpoints:
-                description: Extend fastEndpointRemoval to the back ends of Ingresses
-                  and Gateway API routes.
+                description: Extend fastEndpointRemoval to the back ends of Ingresses,
+                  Gateway API routes and IngressRoutes.
                 type: boolean
               returnPath:
                 description: Send replies to the router that the request came from.
@@ -3385,6 +3385,13 @@ rules:
   - httproutes
   - grpcroutes
   - referencegrants
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - traefik.io
+  resources:
+  - ingressroutes
   verbs:
   - list
   - watch

@@ -126,7 +126,9 @@ const spec = record(
         'Empty: 4s with high availability, and otherwise 0s.',
       { pattern: '^([0-9]{1,6}(ms|s))?$' },
     ),
-    removeBackendEndpoints: flag('Extend fastEndpointRemoval to the back ends of Ingresses and Gateway API routes.'),
+    removeBackendEndpoints: flag(
+      'Extend fastEndpointRemoval to the back ends of Ingresses, Gateway API routes and IngressRoutes.',
+    ),
     noFailBack: flag('A node keeps its layer 2 addresses when an equally good node returns or joins.'),
     keepConnections: flag('Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.'),
     returnPath: flag('Send replies to the router that the request came from. Uses the same DaemonSet.'),

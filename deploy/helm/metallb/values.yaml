@@ -467,8 +467,8 @@ ping:
 fastEndpointRemoval:
   # Set true or false. If empty, it follows highAvailability.
   enabled:
-  # Also covers the back ends of Ingresses, HTTPRoutes and GRPCRoutes, and updates EndpointSlices directly. The controller gets
-  # permission to read those routes and to patch all EndpointSlices. If empty, it follows highAvailability.
+  # Also covers the back ends of Ingresses, HTTPRoutes, GRPCRoutes and Traefik's IngressRoutes, and updates EndpointSlices directly.
+  # The controller gets permission to read those routes and to patch all EndpointSlices. If empty, it follows highAvailability.
   backends:
 
 crds:

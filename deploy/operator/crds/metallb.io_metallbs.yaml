@@ -118,7 +118,7 @@ spec:
                   pattern: ^([0-9]{1,6}(ms|s))?$
                 removeBackendEndpoints:
                   type: boolean
-                  description: Extend fastEndpointRemoval to the back ends of Ingresses and Gateway API routes.
+                  description: Extend fastEndpointRemoval to the back ends of Ingresses, Gateway API routes and IngressRoutes.
                 noFailBack:
                   type: boolean
                   description: A node keeps its layer 2 addresses when an equally good node returns or joins.

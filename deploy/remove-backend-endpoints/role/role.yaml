@@ -23,6 +23,13 @@ rules:
       - list
       - watch
   - apiGroups:
+      - traefik.io
+    resources:
+      - ingressroutes
+    verbs:
+      - list
+      - watch
+  - apiGroups:
       - discovery.k8s.io
     resources:
       - endpointslices

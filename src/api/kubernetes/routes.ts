@@ -1,4 +1,7 @@
-/** Ingress, and the Gateway API's routes and ReferenceGrant: the fields that say which Services get the requests. */
+/**
+ * Ingress, the Gateway API's routes and ReferenceGrant, and Traefik's IngressRoute: the fields that say which Services
+ * get the requests.
+ */
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 
 export const GATEWAY_GROUP = 'gateway.networking.k8s.io'
@@ -25,6 +28,11 @@ export interface ReferenceGrantResource extends KubeObject {
   }
 }
 
+export interface IngressRouteResource extends KubeObject {
+  /** The `kind` of a back end is Service, which is the default, or TraefikService. */
+  spec?: { routes?: { services?: { kind?: string; namespace?: string; name: string }[] }[] }
+}
+
 export const ingresses: ResourceType<NetworkingIngressResource> = {
   group: 'networking.k8s.io',
   version: 'v1',
@@ -48,5 +56,13 @@ export const referenceGrants: ResourceType<ReferenceGrantResource> = {
   version: 'v1beta1',
   kind: 'ReferenceGrant',
   plural: 'referencegrants',
+  namespaced: true,
+}
+
+export const ingressRoutes: ResourceType<IngressRouteResource> = {
+  group: 'traefik.io',
+  version: 'v1alpha1',
+  kind: 'IngressRoute',
+  plural: 'ingressroutes',
   namespaced: true,
 }

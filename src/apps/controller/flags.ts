@@ -48,7 +48,7 @@ export const controllerFlags = {
     type: 'bool',
     default: false,
     help:
-      'extend --fast-endpoint-removal to the back ends of Ingresses, HTTPRoutes and GRPCRoutes, ' +
+      'extend --fast-endpoint-removal to the back ends of Ingresses, HTTPRoutes, GRPCRoutes and IngressRoutes, ' +
       'and update EndpointSlices directly; needs further permissions',
   },
   'no-fail-back': {

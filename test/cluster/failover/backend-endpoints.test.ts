@@ -33,8 +33,10 @@ import { Audit } from '../shared/audit.ts'
 
 const LOST = 'node3'
 const APPS = 'apps'
+const COMPONENTS = ['fast-endpoint-removal', 'remove-backend-endpoints']
+const ROLE = 'metallb-system:remove-backend-endpoints'
 /** Each of these Services has a Pod of its name on the lost node. */
-const COVERED = ['by-annotation', 'by-grant', 'by-grpc-route', 'by-ingress']
+const COVERED = ['by-annotation', 'by-grant', 'by-grpc-route', 'by-ingress', 'by-ingress-route']
 const NOT_COVERED = ['exempt', 'without-grant']
 const FULL_NODE = Array.from({ length: 110 }, (_, i) => `full-${i}`)
 
@@ -51,7 +53,32 @@ metadata: { name: ${name}, namespace: ${APPS} }
 spec: { selector: { ${name}: 'true' }, ports: [{ port: 8080 }], ${spec} }
 ---`
 
+/** The names are those of Traefik's own CRD. */
+const INGRESS_ROUTE_CRD = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: ingressroutes.traefik.io }
+spec:
+  group: traefik.io
+  names: { kind: IngressRoute, plural: ingressroutes }
+  scope: Namespaced
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }`
+
 const ROUTES = `
+apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: { name: local, namespace: ${APPS} }
+spec: { routes: [{ match: 'PathPrefix("/")', services: [{ name: by-ingress-route, port: 8080 }] }] }
+---
+apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: { name: foreign, namespace: default }
+spec: { routes: [{ match: 'PathPrefix("/")', services: [{ namespace: ${APPS}, name: without-grant, port: 8080 }] }] }
+---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GRPCRoute
 metadata: { name: local, namespace: ${APPS} }
@@ -74,6 +101,7 @@ spec:
   to: [{ group: '', kind: Service, name: by-grant }]`
 
 const inApps = (...args: string[]) => kubectl(`--namespace=${APPS}`, ...args)
+const controllerLog = () => kubectl('logs', '--selector=component=controller', '--tail=-1')
 const slices = () => kube.list(endpointSlices, { namespace: APPS })
 const stopControllerManager = () => machine('node1').kill(CONTROLLER_MANAGER)
 const startControllerManager = () => machine('node1').startMissing('kube-controller-manager')
@@ -108,10 +136,10 @@ async function placeControllers(start: () => Promise<unknown>): Promise<void> {
   await kubectl('uncordon', LOST)
 }
 
-async function loseNode(): Promise<void> {
+async function loseNode(stillServing: readonly string[] = NOT_COVERED): Promise<void> {
   await stopControllerManager()
   await faults.inject('link-down', LOST)
-  await servesOnly(NOT_COVERED)
+  await servesOnly(stillServing)
 }
 
 describe('the back ends of routes', needsGatewayApi(), () => {
@@ -123,7 +151,7 @@ describe('the back ends of routes', needsGatewayApi(), () => {
   before(async () => {
     await emptyCluster()
     await kubectl('create', 'namespace', APPS)
-    await placeControllers(() => applyComponent('fast-endpoint-removal', 'remove-backend-endpoints'))
+    await placeControllers(() => applyComponent(...COMPONENTS))
     await configure(LAYER_2 + serviceYaml('ingress', 'ingress'))
     await kube.create(pods, pod('survivor', 'node2', [...all, ...FULL_NODE, 'large']))
     for (const name of all) await kube.create(pods, pod(name, LOST, [name]))
@@ -144,13 +172,14 @@ describe('the back ends of routes', needsGatewayApi(), () => {
     await startControllerManager()
   })
 
-  test('missing CRDs of the Gateway API are no error, and both replicas notice their installation', async () => {
-    const log = await kubectl('logs', '--selector=component=controller', '--tail=-1')
-    assert.doesNotMatch(log, /httproutes|grpcroutes|referencegrants/)
+  test('missing CRDs of routes are no error, and both replicas notice their installation', async () => {
+    const kinds = ['httproutes', 'grpcroutes', 'referencegrants', 'ingressroutes']
+    assert.doesNotMatch(await controllerLog(), new RegExp(kinds.join('|')))
+    await apply(INGRESS_ROUTE_CRD)
     await kubectl('apply', '--server-side', '-f', GATEWAY_API_CRDS)
     await kubectl('wait', '--for=condition=Established', 'crds', '--all')
     await apply(ROUTES)
-    for (const kind of ['httproutes', 'grpcroutes', 'referencegrants'])
+    for (const kind of kinds)
       await until(() => audit.timesOf('controller', `watch ${kind}`).length >= 2, `two watches of ${kind}`)
   })
 
@@ -200,8 +229,32 @@ describe('the back ends of routes', needsGatewayApi(), () => {
     await endpointsBecome(healthy, 'all endpoints to return')
   })
 
-  test('110 Pods leave their own Services and a common one', async t => {
+  test('without the permission for IngressRoutes, each replica warns once, and the other routes count', async () => {
+    assert.deepEqual(audit.denied(), [])
+    const role = JSON.parse(await kubectl('get', 'clusterrole', ROLE, '--output=json'))
+    const rules = role.rules.filter(({ apiGroups }: { apiGroups: string[] }) => !apiGroups.includes('traefik.io'))
+    await apply(JSON.stringify({ ...role, rules }))
     await placeControllers(() => kubectl('scale', 'deployment/controller', '--replicas=2'))
+    const warnings = async () =>
+      (await controllerLog()).match(/ingressroutes.*working without it|working without it.*ingressroutes/g)
+    await until(async () => (await warnings())?.length === 2, 'a warning of each replica')
+
+    await loseNode([...NOT_COVERED, 'by-ingress-route'])
+    await startControllerManager()
+    await faults.repair('link-down', LOST)
+    await endpointsBecome(healthy, 'all endpoints to return')
+    await until(async () => (await report()) === undefined, 'the report to be withdrawn')
+    assert.equal((await warnings())?.length, 2)
+  })
+
+  test('both replicas notice when the permission is granted', async () => {
+    const granted = new Audit()
+    await applyComponent(...COMPONENTS)
+    await until(() => granted.timesOf('controller', 'watch ingressroutes').length >= 2, 'two watches of ingressroutes')
+    audit = new Audit()
+  })
+
+  test('110 Pods leave their own Services and a common one', async t => {
     await apply([...FULL_NODE, 'large'].map(name => service(name)).join(''))
     // The test reports the status in place of kubelet, which would take minutes to start so many Pods.
     await faults.inject('kubelet-stopped', LOST)

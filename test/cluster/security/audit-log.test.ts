@@ -166,7 +166,8 @@ describe('the Roles', () => {
     assert.deepEqual(
       // The scenarios dhcp, dead-node and backend-endpoints use those permissions.
       unusedPermissions(ROLES, account => audit.usedBy(account)).filter(
-        permission => !/ dhcpleases|get statefulsets|watch (httproutes|grpcroutes|referencegrants)/.test(permission),
+        permission =>
+          !/ dhcpleases|get statefulsets|watch (httproutes|grpcroutes|referencegrants|ingressroutes)/.test(permission),
       ),
       [],
     )

@@ -217,7 +217,8 @@ test('the additions for fast endpoint removal permit its requests in all namespa
   }
   const reading = (...kinds: string[]) => kinds.flatMap(kind => [`list ${kind}`, `watch ${kind}`])
   const forPods = ['get pods', 'patch pods/status', 'get daemonsets', 'get statefulsets']
-  const forBackends = [...reading('ingresses', 'httproutes', 'grpcroutes', 'referencegrants'), 'patch endpointslices']
+  const routes = reading('ingresses', 'httproutes', 'grpcroutes', 'ingressroutes', 'referencegrants')
+  const forBackends = [...routes, 'patch endpointslices']
   assert.deepEqual(new Set(refused('controller')), new Set([...reading('endpointslices'), ...forPods, ...forBackends]))
   add('fast-endpoint-removal')
   assert.deepEqual(refused('controller'), forBackends)

@@ -8,6 +8,7 @@ metadata:
 rules:
   - { apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list, watch] }
   - { apiGroups: [gateway.networking.k8s.io], resources: [httproutes, grpcroutes, referencegrants], verbs: [list, watch] }
+  - { apiGroups: [traefik.io], resources: [ingressroutes], verbs: [list, watch] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [patch] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1

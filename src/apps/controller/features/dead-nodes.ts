@@ -6,6 +6,7 @@ import {
   grpcRoutes,
   httpRoutes,
   ingresses,
+  ingressRoutes,
   referenceGrants,
   serviceBGPStatuses,
   serviceL2Statuses,
@@ -16,6 +17,7 @@ import {
   EndpointRemover,
   onlyEndpoints,
   onlyIngressBackends,
+  onlyIngressRouteBackends,
   onlyRouteBackends,
   onlyStatus,
 } from '../../../control/shared/dead-nodes/index.ts'
@@ -65,6 +67,8 @@ function backendCaches({ further }: ControllerContext): BackendCaches {
       further.of(ingresses, { project: onlyIngressBackends }),
       further.of(httpRoutes, { project: onlyRouteBackends, optionalCrd: true }),
       further.of(grpcRoutes, { project: onlyRouteBackends, optionalCrd: true }),
+      // The ClusterRole of 0.7.0 lacks this kind, and stays if only the images are updated.
+      further.of(ingressRoutes, { project: onlyIngressRouteBackends, optionalCrd: true, dispensable: true }),
     ],
     grants: further.of(referenceGrants, { optionalCrd: true }),
   }

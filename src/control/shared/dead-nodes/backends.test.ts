@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GATEWAY_GROUP, httpRoutes, type ReferenceGrantResource, referenceGrants } from '../../../api/index.ts'
 import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
-import { backendKeys, type CachedRoute, onlyIngressBackends, onlyRouteBackends } from './backends.ts'
+import {
+  backendKeys,
+  type CachedRoute,
+  onlyIngressBackends,
+  onlyIngressRouteBackends,
+  onlyRouteBackends,
+} from './backends.ts'
 
 const metadata = { namespace: 'shop', name: 'route' }
 
@@ -31,6 +37,25 @@ test('without a grant, a route names only Services of its own namespace', () => 
   ]
   const route = onlyRouteBackends({ metadata, spec: { rules: [{}, { backendRefs }] } })
   assert.deepEqual(keysOf(route), ['shop/web', 'shop/cart'])
+})
+
+test('an IngressRoute names only Services of its own namespace', () => {
+  const services = [
+    { name: 'web' },
+    { name: 'cart', kind: 'Service', namespace: 'shop' },
+    { name: 'search', namespace: '' },
+    { name: 'weighted', kind: 'TraefikService' },
+    { name: 'db', namespace: 'bank' },
+  ]
+  const route = onlyIngressRouteBackends({ kind: 'IngressRoute', metadata, spec: { routes: [{}, { services }] } })
+  const spec = {
+    from: [{ group: 'traefik.io', kind: 'IngressRoute', namespace: 'shop' }],
+    to: [{ group: '', kind: 'Service' }],
+  }
+  // Traefik reads no ReferenceGrant for an IngressRoute.
+  const grant = { metadata: { namespace: 'bank', name: 'grant' }, spec }
+  assert.deepEqual(keysOf(route, grant), ['shop/web', 'shop/cart', 'shop/search'])
+  assert.deepEqual(keysOf(onlyIngressRouteBackends({ metadata })), [])
 })
 
 const GRANTS: readonly { name: string; allows: boolean; namespace?: string; from?: object; to?: object }[] = [

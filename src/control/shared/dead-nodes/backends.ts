@@ -1,6 +1,7 @@
-/** Decides which Services are the back ends of Ingresses and of the Gateway API's routes. */
+/** Decides which Services are the back ends of Ingresses, of the Gateway API's routes and of IngressRoutes. */
 import {
   GATEWAY_GROUP,
+  type IngressRouteResource,
   type NetworkingIngressResource,
   type ReferenceGrantResource,
   type RouteResource,
@@ -8,7 +9,7 @@ import {
 import { type KubeObject, type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import type { Informer } from '../../../ports/index.ts'
 
-/** What the cache keeps of an Ingress, an HTTPRoute or a GRPCRoute. */
+/** What the cache keeps of an Ingress, an HTTPRoute, a GRPCRoute or an IngressRoute. */
 export interface CachedRoute extends KubeObject {
   readonly backends?: readonly ObjectRef[]
 }
@@ -31,12 +32,17 @@ export function onlyRouteBackends(route: RouteResource): CachedRoute {
   return cachedRoute(route, backends.filter(isService))
 }
 
+export function onlyIngressRouteBackends(route: IngressRouteResource): CachedRoute {
+  const backends = (route.spec?.routes ?? []).flatMap(({ services }) => services ?? [])
+  return cachedRoute(route, backends.filter(isService))
+}
+
 function cachedRoute({ kind, metadata }: KubeObject, services: readonly ObjectRef[]): CachedRoute {
   const { name, namespace, uid, resourceVersion } = metadata
   return {
     kind,
     metadata: { name, namespace, uid, resourceVersion },
-    backends: services.map(service => ({ namespace: service.namespace ?? namespace, name: service.name })),
+    backends: services.map(service => ({ namespace: service.namespace || namespace, name: service.name })),
   }
 }
 

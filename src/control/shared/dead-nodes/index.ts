@@ -1,6 +1,6 @@
 export { onlyStatus } from './announcers.ts'
 export type { BackendCaches } from './backends.ts'
-export { onlyIngressBackends, onlyRouteBackends } from './backends.ts'
+export { onlyIngressBackends, onlyIngressRouteBackends, onlyRouteBackends } from './backends.ts'
 export { onlyEndpoints } from './endpoints.ts'
 export { EndpointRemover } from './remover.ts'
 export { NodeReporter } from './reporter.ts'
