@@ -1,6 +1,6 @@
 /** core/v1 Pod, Secret and Event, coordination.k8s.io/v1 Lease: the fields that this project reads or writes. */
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
-import type { Affinity } from './workload.ts'
+import type { Affinity, Toleration } from './workload.ts'
 
 export interface PodResource extends KubeObject {
   spec?: {
@@ -29,7 +29,7 @@ export interface PodResource extends KubeObject {
     schedulingGates?: { name: string }[]
     readinessGates?: { conditionType: string }[]
     nodeSelector?: Record<string, string>
-    tolerations?: { key?: string; operator?: string; value?: string; effect?: string }[]
+    tolerations?: Toleration[]
     affinity?: Affinity
   }
   status?: {

@@ -11,6 +11,7 @@ import {
   advertisement,
   announcement,
   node,
+  object,
   pod,
   pool,
   service,
@@ -38,6 +39,15 @@ const daemon = (name: string, nodeName: string) =>
   pod(name, `${name}-${nodeName}`, undefined, { nodeName, containers: [{ name, image: `metallb/${name}:v1.2` }] })
 const fromLan = (one: KubeObject, labels = {}) =>
   withMetadata(one, { labels, annotations: { 'metallb.io/ip-allocated-from-pool': 'lan' } })
+const WEB_POD = object(
+  'v1',
+  'Pod',
+  {
+    name: 'web-1',
+    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: '1', controller: true }],
+  },
+  { spec: { nodeName: 'n1', tolerations: [{ key: 'node.kubernetes.io/unreachable', tolerationSeconds: 300 }] } },
+)
 const WORKING = [
   daemon('controller', 'n1'),
   ...['n1', 'n2'].map(name => daemon('speaker', name)),
@@ -46,10 +56,12 @@ const WORKING = [
   pool('lan', ['192.0.2.8/30']),
   advertisement,
   fromLan(service('web', '192.0.2.10'), { tier: 'front' }),
-  slice('web', 'n1'),
+  { ...slice('web', 'n1'), endpoints: [{ addresses: ['10.0.0.1'], nodeName: 'n1', targetRef: { name: 'web-1' } }] },
+  WEB_POD,
   announcement('ServiceL2Status', 'web', 'n1'),
 ]
 const OLD = withMetadata(service('old', undefined, { loadBalancerIP: '198.51.100.7' }), { namespace: 'shop' })
+const FORECAST_END = 'applications behind an ingress are not covered (details: metallbctl get failover)'
 const FORBIDDEN = [403, 'forbidden'] as const
 
 async function clusterWith(t: TestContext, given: KubeObject[], refusals?: Parameters<typeof serveObjects>[1]) {
@@ -81,6 +93,7 @@ test('status shows the summary, then each problem with its Services and its reme
   Namespace      metallb-system
   Mode           layer 2
   Protections    none (highAvailability turns them on)
+  If a node dies 1 Service loses new connections for about 6 min; ${FORECAST_END}
 ✓ Controller     1/1 ready
 ✓ Speakers       2/2 ready, 1 drained
 ✓ Configuration  valid
@@ -111,6 +124,9 @@ const CODES: [line: string, code: number][] = [
   ['get pods', EXIT.usage],
   ['get pool nope', EXIT.failed],
   ['get pool lan nope', EXIT.failed],
+  ['get failover web', EXIT.ok],
+  ['get failover nope', EXIT.failed],
+  ['get failover --watch', EXIT.usage],
   ['explain 192.0.2.10', EXIT.ok],
   ['explain 192.0.2.11', EXIT.failed],
   ['explain 192.0.2.256', EXIT.usage],
@@ -159,6 +175,34 @@ for (const [line, out] of TABLES)
     assert.deepEqual(await run(line), { code: EXIT.ok, out, err: '' })
   })
 
+test('get failover has a row for each Service, and explain and status print the same forecast', async t => {
+  const { run } = await clusterWith(t, [...WORKING, OLD])
+  const { out, err } = await run('get failover')
+  const [titles, web, old] = out.split('\n').map(line => line.split(/ {3,}/))
+  const outage = 'until its Pod runs elsewhere, about 6 min'
+  assert.deepEqual(titles, ['SERVICE', 'WORST-NODE', 'FAILING', 'OUTAGE', 'CAUSE', 'TO-SHORTEN-IT'])
+  assert.deepEqual(web!.slice(0, 4), ['default/web', 'n1', 'all', outage])
+  assert.deepEqual(old!.slice(0, 4), ['shop/old', '<none>', '<none>', 'not announced'])
+  assert.equal(err, 'Applications behind an ingress are not covered.\n')
+  const explained = (await run('explain service default/web')).out
+  assert.ok(explained.includes(`at worst n1, and then all new connections fail\n  Outage: ${outage}\n`), explained)
+
+  const jsonOf = async (line: string) => JSON.parse((await run(`${line} -o json`)).out)
+  const { items, summary } = await jsonOf('get failover')
+  assert.equal(items[0].seconds, 360)
+  assert.deepEqual((await jsonOf('explain service default/web')).failover, items[0])
+  assert.equal((await jsonOf('status')).ifNodeDies, summary)
+})
+
+test('get failover says one sentence about a cluster of one node', async t => {
+  const { run } = await clusterWith(
+    t,
+    WORKING.filter(({ metadata }) => !metadata.name.endsWith('n2')),
+  )
+  const out = 'The cluster has only one node, so all Services fail until it returns.\n'
+  assert.deepEqual(await run('get failover'), { code: EXIT.ok, out, err: '' })
+})
+
 test('get nodes shows the state that a speaker has reported', async t => {
   const metadata = { name: 'speaker-n1', annotations: { 'metallb.io/speaker-state': 'Held' } }
   const { run } = await clusterWith(t, [
@@ -191,10 +235,10 @@ for (const refusals of [{}, { 'GET servicebgpstatuses': FORBIDDEN }] as Record<s
     const { run, directory } = await clusterWith(t, [...WORKING, OLD, service('idle', '192.0.2.9')], refusals)
     const file = join(directory, 'bundle.tgz')
     await run(`bundle --output ${file}`)
-    // Neither can query a speaker, each for its own reason.
+    // Neither can query a speaker, each for its own reason. A bundle has no Pods of applications for the forecast.
     const answer = async (line: string) => {
       const result = await run(line)
-      return { ...result, out: result.out.replace(/(could be queried).*\n.*/, '$1') }
+      return { ...result, out: result.out.replace(/(could be queried).*\n.*/, '$1').replace(/If a node dies.*/, '') }
     }
     for (const line of ['status', 'get addresses', 'get nodes', 'explain 192.0.2.11'])
       assert.deepEqual(await answer(`${line} -f ${file}`), await answer(line))

@@ -9,7 +9,7 @@ export const GROUPS = {
     bundle: 'writes everything for a bug report into one file, without secrets',
   },
   'Look at the cluster': {
-    get: 'lists addresses, pools or nodes',
+    get: 'lists addresses, pools, nodes, or what a dead node would cost',
     show: 'shows BGP and BFD sessions, and the routes that speakers advertise',
     ui: 'opens a page that shows the cluster, the path to each Service, and what changes',
   },

@@ -1,6 +1,6 @@
 /** Which nodes are candidates for the addresses of one Service. */
 import { memoized } from '../collections/memoized.ts'
-import type { L2Advertisement } from '../config/index.ts'
+import type { BgpAdvertisement, L2Advertisement } from '../config/index.ts'
 import { selects } from '../kubernetes/labels.ts'
 import { annotationOf, EXCLUDE_LABEL, type Node } from '../kubernetes/service.ts'
 import { followsLink } from '../link-prefix/index.ts'
@@ -35,9 +35,7 @@ const NOBODY: Candidates = { candidates: new Set(), withoutInterface: new Set(),
 
 export function eligibilityOf(admitted: Admitted, state: ClusterState): Eligibility {
   const { service, pool } = admitted
-  const ads = state.config.l2Advertisements.filter(
-    ({ pools, serviceSelectors }) => pools.has(pool.name) && selects(serviceSelectors, service.labels),
-  )
+  const ads = advertisementsOf(admitted, state.config.l2Advertisements)
   const serving = servingEndpoints(admitted, state)
   const local = service.localTrafficPolicy ? new Set(serving.map(({ nodeName }) => nodeName ?? '')) : undefined
   const shares = annotationOf(service, 'allow-shared-ip') !== undefined
@@ -58,6 +56,20 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState): Eligibil
     withoutInterface,
     tooOld,
   }
+}
+
+/** The advertisements of the Service's pool that match its labels. */
+export function advertisementsOf<Ad extends L2Advertisement | BgpAdvertisement>(
+  { service, pool }: Admitted,
+  ads: readonly Ad[],
+): Ad[] {
+  return ads.filter(({ pools, serviceSelectors }) => pools.has(pool.name) && selects(serviceSelectors, service.labels))
+}
+
+/** The nodes that would be candidates if each node had an endpoint of the Service. */
+export function possibleOwners(admitted: Admitted, state: ClusterState): ReadonlySet<string> {
+  const ads = advertisementsOf(admitted, state.config.l2Advertisements)
+  return selectionOf(ads, hasLinkPrefix(admitted), state).among(undefined).candidates
 }
 
 /** What all Services with the same advertisements have in common. */

@@ -1,4 +1,5 @@
 export { adviceAgainst, adviceOnUnsentFamily, CLASS_ADVICE, culpritOf } from './causes/advice.ts'
+export { whyExcluded } from './causes/placement.ts'
 export { CONFIGURATION_KINDS } from './causes/processes.ts'
 export { missedNodes } from './causes/selectors.ts'
 export { routerName, specOf } from './causes/sessions.ts'

@@ -1,10 +1,11 @@
 export { type AddressUse, lookUpAddress } from './address-use.ts'
 export { type AddressRow, addressRows } from './addresses.ts'
+export { type FailoverRow, type Forecast, forecastOf, NOT_COVERED, readSolePods } from './forecast/index.ts'
 export { type ClusterStatus, rowsOf, statusOf } from './model.ts'
 export type { NodeRow } from './nodes.ts'
 export type { Note } from './notes.ts'
 export { NOT_FOR_POOLS, NOT_FOR_ROWS, observe, queryMembers, querySessions } from './observe.ts'
-export type { Observed, Rows } from './observed.ts'
+export type { Observed, Rows, Selection } from './observed.ts'
 
 export type { PoolRow, Span } from './pools.ts'
 export type { PartId, ProblemRow } from './problem-row.ts'

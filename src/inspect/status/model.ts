@@ -56,8 +56,8 @@ export function rowsOf(observed: Observed, flags: Partial<AnnouncementOptions>, 
 }
 
 function selected(rows: readonly ServiceRow[], { cluster, selection = {} }: Observed): readonly ServiceRow[] {
-  const { namespace, labels } = selection
-  if (namespace === undefined && labels === undefined) return rows
+  const { namespace, labels, names = [] } = selection
+  if (namespace === undefined && labels === undefined && names.length === 0) return rows
   const keys = new Set(
     cluster.services
       .filter(({ metadata }) => isSelected(metadata, selection))

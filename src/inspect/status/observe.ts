@@ -2,7 +2,8 @@
 import { evidenceAboutCluster } from '../diagnose/index.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Answers, type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
-import type { Observed } from './observed.ts'
+import { readSolePods } from './forecast/index.ts'
+import type { Observed, Selection } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
 import { readScaling } from './scaled-to-zero.ts'
 
@@ -19,15 +20,16 @@ const SAMPLE = 3
 const NO_SERVICE = '-/-'
 
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
-export async function observe(live: LiveCluster, listing: Promise<Cluster>): Promise<Observed> {
+export async function observe(live: LiveCluster, listing: Promise<Cluster>, selection?: Selection): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, answers, clues, scaling] = await Promise.all([
+  const [sessions, answers, clues, scaling, solePods] = await Promise.all([
     querySessions(live, cluster),
     queryMembers(live, cluster),
     evidenceAboutCluster(live, cluster),
     readScaling(live, cluster),
+    readSolePods(live, cluster, selection),
   ])
-  return { cluster: { ...cluster, ...health }, sessions, answers, clues, scaling }
+  return { cluster: { ...cluster, ...health }, sessions, answers, clues, scaling, solePods, selection }
 }
 
 /**

@@ -1,4 +1,5 @@
-import type { ObjectMeta } from '../../core/kubernetes/object.ts'
+import type { PodResource } from '../../api/index.ts'
+import { type ObjectMeta, objectKey } from '../../core/kubernetes/object.ts'
 import type { LabelTest } from '../../core/kubernetes/selector-text.ts'
 import type { Evidence } from '../diagnose/index.ts'
 import type { Answers, Cluster } from '../source/index.ts'
@@ -11,10 +12,16 @@ import type { ServiceRow } from './services.ts'
 export interface Selection {
   readonly namespace?: string
   readonly labels?: LabelTest
+  /** If there are any, a Service must have one of them, alone or as `namespace/name`. */
+  readonly names?: readonly string[]
 }
 
-export function isSelected(service: Pick<ObjectMeta, 'namespace' | 'labels'>, selection: Selection = {}): boolean {
-  const { namespace = service.namespace, labels } = selection
+export function isSelected(
+  service: Pick<ObjectMeta, 'namespace' | 'name' | 'labels'>,
+  selection: Selection = {},
+): boolean {
+  const { namespace = service.namespace, labels, names = [] } = selection
+  if (names.length > 0 && !names.includes(service.name) && !names.includes(objectKey(service))) return false
   return namespace === service.namespace && (labels?.(service.labels ?? {}) ?? true)
 }
 
@@ -28,6 +35,8 @@ export interface Observed {
   /** No speaker can be queried. */
   readonly isFromFiles?: boolean
   readonly scaling?: Scaling
+  /** By the key of a Service whose ready Pods are all on one node: one of these Pods. */
+  readonly solePods?: ReadonlyMap<string, PodResource>
   /** Events and logs of MetalLB's Pods that do not run, and events of pending Services. They name the causes. */
   readonly clues?: Evidence
   /** Limits the Services that are listed and judged. Pools and nodes still count all. */

@@ -2,10 +2,8 @@
  * What `diagnose` finds wrong with a Service without sending a packet, although the Service is announced. These are
  * warnings, because some clients reach it.
  */
-import { parseService, type ServiceResource } from '../../api/index.ts'
 import { Allocator, allocationWarnings } from '../../core/allocator/index.ts'
 import { poolOf } from '../../core/announcement/index.ts'
-import { memoized } from '../../core/collections/memoized.ts'
 import type { Config } from '../../core/config/index.ts'
 import type { Address } from '../../core/ip/index.ts'
 import { selects } from '../../core/kubernetes/labels.ts'
@@ -16,7 +14,7 @@ import { needsLayer2In, ONLY_ROUTED, unreachedInSubnet } from '../explain/index.
 import { addressesInUse, areUnread, type Cluster, parsedConfig } from '../source/index.ts'
 import { aggregateWarnings } from '../validate/index.ts'
 import type { Found } from './problem-row.ts'
-import type { ServiceRow } from './services.ts'
+import { parsedService, type ServiceRow } from './services.ts'
 
 /** The reasons of `core` that count, with the code that `diagnose` gives them. */
 const CODES: Partial<Record<ReasonCode, ProblemCode>> = {
@@ -27,9 +25,6 @@ const CODES: Partial<Record<ReasonCode, ProblemCode>> = {
   externalIPNotAnnounced: 'externalIPNotAnnounced',
   aggregateWithLocalPolicy: 'aggregateWithLocalPolicy',
 }
-
-/** The console makes a status ten times a second, and few Services change in that time. */
-const parsedService = memoized((resource: ServiceResource) => parseService(resource))
 
 export function serviceWarnings(cluster: Cluster, rows: readonly ServiceRow[]): Found[] {
   const parsed = parsedConfig(cluster.snapshot)

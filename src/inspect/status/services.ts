@@ -1,4 +1,5 @@
 import {
+  parseService,
   recordsOf,
   type ServiceBGPStatusResource,
   type ServiceL2StatusResource,
@@ -6,6 +7,7 @@ import {
   serviceL2Statuses,
 } from '../../api/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
+import { memoized } from '../../core/collections/memoized.ts'
 import { groupBy } from '../../core/collections/sets.ts'
 import { FAMILY_NAMES, type Family } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
@@ -44,6 +46,9 @@ export interface ServiceRow {
 }
 
 export const NOT_ANNOUNCED = 'no ready node announces it'
+
+/** The console makes a status ten times a second, and few Services change in that time. */
+export const parsedService = memoized((resource: ServiceResource) => parseService(resource))
 
 /** The Services of type LoadBalancer that this installation handles. */
 export function handledServices({ services, pods }: Cluster, lbClass: string | undefined): ServiceResource[] {

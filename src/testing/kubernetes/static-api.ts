@@ -22,8 +22,10 @@ export async function serveObjects(
     if (refusal !== undefined) return answer(response, refusal[0], status(refusal[0], '', refusal[1]))
     if (searchParams.has('watch')) return response.flushHeaders()
     const [label, value] = searchParams.get('labelSelector')?.split('=') ?? []
+    const onlyName = searchParams.get('fieldSelector')?.match(/^metadata\.name=(.*)/)?.[1]
     const items = objects.filter(
       ({ kind = '', metadata }) =>
+        (onlyName === undefined || metadata.name === onlyName) &&
         [`${kind}s`, `${kind}es`].some(one => one.toLowerCase() === plural) &&
         (namespace === undefined || metadata.namespace === namespace) &&
         (label === undefined || metadata.labels?.[label] === value),

@@ -113,7 +113,11 @@ describe('BGP to a router with FRR', { skip }, () => {
 
   test("status says how long the router keeps a dead node's routes", async () => {
     const says = (text: string) =>
-      waitFor(async () => (await metallbctl(lab, ['status'])).text.includes(text), `status to say "${text}"`, 30_000)
+      waitFor(
+        async () => (await metallbctl(lab, ['status', '-o', 'json'])).text.includes(text),
+        `status to say "${text}"`,
+        30_000,
+      )
     await says('for up to 2.1 s (BFD)')
     const timers = lab.plan.nodes.map(({ address }) => `neighbor ${address} timers 10 30`)
     // FRR 10.3 refuses a neighbor whose BFD session has gone down.

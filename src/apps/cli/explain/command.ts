@@ -7,6 +7,7 @@ import { runCommand } from '../run-command.ts'
 import { serviceOrAddress } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
 import { openSource } from '../source.ts'
+import { forecastFor } from './forecast.ts'
 import { explanationJson, explanationText } from './text.ts'
 
 const FLAGS = {
@@ -33,11 +34,13 @@ export const EXPLAIN: Command<typeof FLAGS> = {
     const subject = serviceOrAddress(positionals, values)
     const source = await openSource(values, subject.installation)
     return await reportOn(subject, source, values.output, 'explanations', async key => {
-      const { cluster, answers } = await source.gather(key, 'if late')
-      const explanation = explainService(cluster, key, decisionOptions(values), answers)
+      const options = decisionOptions(values)
+      const gathered = await source.gather(key, 'if late')
+      const explanation = explainService(gathered.cluster, key, options, gathered.answers)
+      const forecast = works(explanation) ? await forecastFor(key, gathered, source, options) : undefined
       return {
-        text: explanationText(explanation, key),
-        json: explanationJson(explanation),
+        text: explanationText(explanation, key, forecast),
+        json: explanationJson(explanation, forecast),
         exitCode: works(explanation) ? EXIT.ok : EXIT.failed,
       }
     })

@@ -6,6 +6,7 @@ import { groupBy } from '../../../core/collections/sets.ts'
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../../core/reasons/reason.ts'
+import { sentence } from '../../../core/text/words.ts'
 import { routerName } from '../../../inspect/diagnose/index.ts'
 import {
   announcedFrom,
@@ -15,9 +16,10 @@ import {
   type StaleProcess,
   type WithSource,
 } from '../../../inspect/explain/index.ts'
+import { type Forecast, NOT_COVERED } from '../../../inspect/status/index.ts'
 import type { ServiceView } from '../../../speaker-api/index.ts'
 
-export function explanationText(explanation: Explanation, key: string): string {
+export function explanationText(explanation: Explanation, key: string, forecast?: Forecast): string {
   switch (explanation.kind) {
     case 'no such service':
       return `Service ${key}: there is no such Service${othersText(explanation.namesakes)}\n`
@@ -33,7 +35,7 @@ export function explanationText(explanation: Explanation, key: string): string {
       return `${lines.join('\n')}\n`
     }
     case 'explained':
-      return explainedText(explanation)
+      return explainedText(explanation, forecast)
   }
 }
 
@@ -58,7 +60,7 @@ function stateLines(views: readonly ServiceView[]): string[] {
   return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`, ...clients]
 }
 
-function explainedText(explained: Explained): string {
+function explainedText(explained: Explained, forecast: Forecast | undefined): string {
   const { service, allocation, controller, layer2, bgp, views, stale, assumptions } = explained
   const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
   lines.push(...allocation.reasons.map(reason => `  ${formatReason(reason)}`))
@@ -71,9 +73,23 @@ function explainedText(explained: Explained): string {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
     lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))
   }
+  if (forecast) lines.push('', ...forecastLines(forecast))
   lines.push(...staleLines(views, stale))
   if (assumptions.length > 0) lines.push('', 'Not known:', ...assumptions.map(assumption => `  ${assumption}`))
   return `${lines.join('\n')}\n`
+}
+
+function forecastLines({ summary, services: [row] }: Forecast): string[] {
+  if (row === undefined) return [`If a node dies: ${summary}`]
+  const { node, fails, outage, cause, fix } = row
+  if (node === undefined) return [`If a node dies: not known, because ${cause}`]
+  return [
+    `If a node dies: at worst ${node}, and then ${fails} new connections fail`,
+    `  Outage: ${outage}`,
+    `  Cause: ${cause}`,
+    ...(fix === undefined ? [] : [`  To shorten it: ${fix}`]),
+    `  ${sentence(NOT_COVERED)}.`,
+  ]
 }
 
 /** Without a valid configuration only the speakers know what is announced. */
@@ -191,7 +207,7 @@ function reasonText(reason: Reason): string {
 }
 
 /** Addresses become text. Everything else is printed as the decisions return it. */
-export function explanationJson(explanation: Explanation): string {
+export function explanationJson(explanation: Explanation, forecast?: Forecast): string {
   if (explanation.kind !== 'explained') return `${JSON.stringify(explanation, null, 2)}\n`
   const { service, allocation, layer2 } = explanation
   const addresses = (list: Explained['allocation']['addresses']) => list.map(formatAddress)
@@ -200,6 +216,8 @@ export function explanationJson(explanation: Explanation): string {
     service: service.key,
     allocation: { ...allocation, addresses: addresses(allocation.addresses), next: addresses(allocation.next) },
     layer2: { ...layer2, addresses: addresses(layer2.addresses) },
+    failover: forecast?.services[0],
+    ifNodeDies: forecast?.summary,
   }
   return `${JSON.stringify(body, null, 2)}\n`
 }

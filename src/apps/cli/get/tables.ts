@@ -8,6 +8,7 @@ import type { Cluster, KindName } from '../../../inspect/source/index.ts'
 import {
   type AddressRow,
   addressRows,
+  type FailoverRow,
   NOT_FOR_POOLS,
   NOT_FOR_ROWS,
   type NodeRow,
@@ -23,26 +24,30 @@ export interface Table<Row extends { readonly id: string } = { readonly id: stri
   readonly names: readonly [plural: string, singular: string, ...others: string[]]
   /** The kinds that it shows something of, by their plural names. */
   readonly needs: readonly string[]
-  readonly without: readonly KindName[]
   readonly columns: readonly Column<Row>[]
-  rowsIn(rows: Rows, cluster: Cluster, labels: LabelTest | undefined): readonly Row[]
   isNamed(row: Row, name: string): boolean
   /** Whether one of its values is not known. */
   hasGap(row: Row): boolean
+}
+
+/** A table that the lists of the API server suffice for, so that it can be watched. */
+export interface ListedTable<Row extends { readonly id: string } = { readonly id: string }> extends Table<Row> {
+  readonly without: readonly KindName[]
+  rowsIn(rows: Rows, cluster: Cluster, labels: LabelTest | undefined): readonly Row[]
 }
 
 const NONE = '<none>'
 const UNKNOWN: Cell = { text: '<unknown>', style: 'yellow' }
 const STATUSES = ['servicel2statuses', 'servicebgpstatuses']
 
-export const ADDRESSES: Table<AddressRow> = {
+export const ADDRESSES: ListedTable<AddressRow> = {
   names: ['addresses', 'address', 'addr', 'ips', 'ip'],
   needs: ['services', ...STATUSES],
   without: NOT_FOR_ROWS,
   rowsIn: ({ services }) => addressRows(services),
   isNamed({ address, service }, name) {
     const typed = parseAddress(name)
-    return typed ? address === formatAddress(typed) : service === name || service.endsWith(`/${name}`)
+    return typed ? address === formatAddress(typed) : isServiceNamed(service, name)
   },
   hasGap: ({ isUnknown }) => isUnknown === true,
   columns: [
@@ -58,6 +63,10 @@ export const ADDRESSES: Table<AddressRow> = {
     },
     { title: 'PROBLEM', isWide: true, cell: ({ problem }) => problem ?? NONE },
   ],
+}
+
+function isServiceNamed(key: string, name: string): boolean {
+  return key === name || key.endsWith(`/${name}`)
 }
 
 function protocolCell(row: AddressRow): Cell {
@@ -78,7 +87,7 @@ function statusCell({ address, problem, isUnknown }: AddressRow): Cell {
   return isUnknown ? { text: 'Unknown', style: 'yellow' } : { text: 'Announced', style: 'green' }
 }
 
-const POOLS: Table<PoolRow> = {
+const POOLS: ListedTable<PoolRow> = {
   names: ['pools', 'pool', 'ipaddresspools', 'ipaddresspool'],
   needs: ['ipaddresspools', 'l2advertisements', 'bgpadvertisements'],
   without: NOT_FOR_POOLS,
@@ -111,7 +120,7 @@ const NODE_STATES: Readonly<Record<NodeRow['state'], { text: string; style: Styl
   unknown: { text: 'Unknown', style: 'yellow' },
 }
 
-export const NODES: Table<NodeRow> = {
+export const NODES: ListedTable<NodeRow> = {
   names: ['nodes', 'node', 'no', 'speakers', 'speaker'],
   needs: ['nodes', 'pods', 'services', 'bgppeers', ...STATUSES],
   without: NOT_FOR_ROWS.filter(kind => kind !== 'configurationStates'),
@@ -153,4 +162,19 @@ function withLabels<Row extends { readonly id: string }>(
   return rows.filter(({ id }) => names.has(id))
 }
 
-export const TABLES: readonly Table[] = [ADDRESSES, POOLS, NODES]
+export const FAILOVER: Table<FailoverRow> = {
+  names: ['failover', 'service', 'failovers'],
+  needs: ['services', 'endpointslices', 'nodes', 'pods', ...STATUSES],
+  isNamed: ({ id }, name) => isServiceNamed(id, name),
+  hasGap: ({ isUnknown }) => isUnknown === true,
+  columns: [
+    { title: 'SERVICE', cell: ({ id }) => id },
+    { title: 'WORST-NODE', cell: ({ node }) => node ?? NONE },
+    { title: 'FAILING', cell: ({ fails }) => fails ?? NONE },
+    { title: 'OUTAGE', cell: ({ outage, isUnknown }) => (isUnknown ? { text: outage, style: 'yellow' } : outage) },
+    { title: 'CAUSE', cell: ({ cause }) => cause },
+    { title: 'TO-SHORTEN-IT', cell: ({ fix }) => fix ?? NONE },
+  ],
+}
+
+export const TABLES: readonly (Table | ListedTable)[] = [ADDRESSES, POOLS, NODES, FAILOVER]

@@ -4,7 +4,7 @@ import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/text/controls.ts'
 import { unreadTexts } from '../../../inspect/source/index.ts'
-import { observe, statusOf } from '../../../inspect/status/index.ts'
+import { forecastOf, statusOf } from '../../../inspect/status/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'
@@ -53,18 +53,15 @@ async function look(values: Values): Promise<Shown> {
   // `-n metallb-system` is typed out of habit, and must not hide the Services.
   const isAll = values['all-namespaces'] || values.namespace === source.namespace
   const namespace = isAll ? undefined : values.namespace
-  const { live } = source
-  const listing = source.list({ own: namespace ?? source.own })
-  const observed = live === undefined ? { cluster: await listing, isFromFiles: true } : await observe(live, listing)
-  const { summary, problems, pools, routers } = statusOf(
-    { ...observed, selection: { namespace, labels } },
-    decisionOptions(values),
-  )
-  const selection = isAll && !labels ? undefined : { namespace, selector: values.selector }
+  const observed = await source.observe({ namespace, labels })
+  const options = decisionOptions(values)
+  const status = statusOf(observed, options)
+  const { summary, problems, pools, routers } = status
   return {
     namespace: source.namespace,
-    selection,
+    selection: isAll && !labels ? undefined : { namespace, selector: values.selector },
     summary,
+    ifNodeDies: forecastOf(observed, status, options).summary,
     problems,
     pools,
     routers,

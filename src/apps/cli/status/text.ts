@@ -20,6 +20,8 @@ export interface Shown extends Pick<ClusterStatus, 'summary' | 'problems' | 'poo
   readonly namespace: string
   /** The flags that limit the Services. */
   readonly selection?: { readonly namespace?: string; readonly selector?: string }
+  /** The summary of the forecast. */
+  readonly ifNodeDies: string
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
 }
@@ -45,7 +47,7 @@ export function statusText(shown: Shown, layout: Layout): string {
     field(' ', 'Namespace', namespace),
     field(' ', 'Mode', mode),
     field(' ', 'Protections', protectionsText(summary.protections)),
-    ...summary.deadNodeRoutes.flatMap(text => wrapped(text, layout, TITLE_WIDTH + 2)).map(line => field(' ', '', line)),
+    ...forecastLines(shown, layout),
     ...parts.flatMap(({ id, title, status, text }) => [
       field(style(...MARKS[status]), title, id === 'services' ? text + selectionText(shown) : text),
       ...(id === 'pools' ? poolLines(shown.pools, layout) : []),
@@ -67,6 +69,11 @@ function hintAbout(problems: readonly ProblemRow[]): string {
 
 function field(mark: string, title: string, text: string): string {
   return `${mark} ${title.padEnd(TITLE_WIDTH)}${escapeControls(text)}`
+}
+
+function forecastLines({ ifNodeDies }: Shown, layout: Layout): string[] {
+  const lines = wrapped(ifNodeDies, layout, TITLE_WIDTH + 2)
+  return lines.map((line, index) => field(' ', index === 0 ? 'If a node dies' : '', line))
 }
 
 function selectionText({ selection: { namespace, selector } = {} }: Shown): string {

@@ -1,0 +1,26 @@
+/** The forecast of `metallbctl get failover` for the Service that is explained. */
+import type { Gathered } from '../../../inspect/diagnose/index.ts'
+import type { ExplainOptions } from '../../../inspect/explain/index.ts'
+import { kindsFor } from '../../../inspect/source/index.ts'
+import { type Forecast, forecastOf, querySessions, readSolePods, rowsOf } from '../../../inspect/status/index.ts'
+import type { Source } from '../source.ts'
+
+/** Reads only what `status` reads and `explain` has not. @throws KubeError, CredentialsError */
+export async function forecastFor(
+  key: string,
+  gathered: Gathered,
+  source: Source,
+  options: ExplainOptions,
+): Promise<Forecast> {
+  const { live } = source
+  const without = kindsFor('explain', { namespace: source.namespace }).map(({ name }) => name)
+  const { bgpStatuses, sessionStates } = await source.list({ without })
+  const cluster = { ...gathered.cluster, bgpStatuses, sessionStates }
+  const selection = { names: [key] }
+  const [sessions, solePods] = await Promise.all([
+    live && querySessions(live, cluster),
+    live && readSolePods(live, cluster, selection),
+  ])
+  const observed = { cluster, answers: gathered.answers, selection, sessions, solePods }
+  return forecastOf(observed, rowsOf(observed, options), options)
+}

@@ -1,0 +1,303 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../../adapters/system/hash.ts'
+import type { PodResource } from '../../../api/index.ts'
+import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import type { Learned, ServiceView } from '../../../speaker-api/index.ts'
+import {
+  announcement,
+  object,
+  peer,
+  pod,
+  pool,
+  service,
+  withMetadata,
+} from '../../../testing/kubernetes/cluster-objects.ts'
+import { type Cluster, clusterOf } from '../../source/index.ts'
+import { type Forecast, forecastOf, rowsOf } from '../index.ts'
+import { readSolePods } from './pods.ts'
+
+const namespace = 'metallb-system'
+const OPTIONS = { hash: sha256 }
+const NODES = ['n1', 'n2', 'n3']
+const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' }
+
+/** Without changes: n1 is the only server, n2 announces `web` by layer 2, and n2 and n3 have its Pods. */
+interface SetUp {
+  readonly nodes?: string[]
+  readonly servers?: string[]
+  readonly pods?: string[]
+  readonly spec?: object
+  readonly annotations?: Record<string, string>
+  /** The nodes that the advertisement selects. */
+  readonly allowed?: string[]
+  /** The spec of a BGPPeer. Then these nodes announce by BGP, and none by layer 2. */
+  readonly bgp?: { readonly peer: object; readonly nodes: string[]; readonly bfd?: string }
+  readonly speaker?: string[]
+  readonly controller?: string[]
+  readonly controllers?: string[]
+  readonly removalDelayMs?: number
+  /** What each node agent reports about avoiding dead nodes. */
+  readonly agents?: 'works' | 'ipvs' | 'nothing'
+  readonly memberlist?: false
+  readonly learned?: Partial<Learned>
+  readonly isQueried?: false
+  readonly solePod?: { readonly owner?: string; readonly spec?: object } | 'unread'
+  readonly more?: KubeObject[]
+  readonly cluster?: Partial<Cluster>
+}
+
+const addressOf = (node: string) => `198.51.100.${node.slice(1)}`
+
+function sliceOf(name: string, endpoints: object[]): KubeObject {
+  const metadata = { name, labels: { 'kubernetes.io/service-name': name } }
+  return object('discovery.k8s.io/v1', 'EndpointSlice', metadata, { addressType: 'IPv4', endpoints })
+}
+
+function podsOn(name: string, nodes: string[]): KubeObject {
+  const targetOf = (node: string) => ({ kind: 'Pod', name: `web-${node}`, uid: `web-${node}` })
+  const endpoints = nodes.map(node => ({ addresses: ['10.0.0.1'], nodeName: node, targetRef: targetOf(node) }))
+  return sliceOf(name, endpoints)
+}
+
+function daemon(component: string, nodeName: string, args: string[] = [], env: object[] = []): KubeObject {
+  return pod(component, `${component}-${nodeName}`, undefined, { nodeName, containers: [{ args, env }] })
+}
+
+function stateOf(name: string, annotations: Record<string, string>, labels = {}): KubeObject {
+  return object('metallb.io/v1beta1', 'ConfigurationState', { name, labels, annotations })
+}
+
+function nodeObjects(name: string, { speaker, agents, memberlist }: SetUp): KubeObject[] {
+  const status = { addresses: [{ type: 'InternalIP', address: addressOf(name) }] }
+  const env = memberlist === false ? [] : [{ name: 'METALLB_ML_LABELS', value: 'component=speaker' }]
+  const problems = agents === 'ipvs' ? [{ feature: 'avoidDeadNodes', code: 'ipvs', message: 'IPVS' }] : []
+  const report = { 'metallb.io/node-agent-problems': JSON.stringify(problems) }
+  return [
+    object('v1', 'Node', { name, labels: { name } }, { status }),
+    daemon('speaker', name, speaker, env),
+    ...(agents ? [daemon('return-path', name, ['--avoid-dead-nodes-port=7949'])] : []),
+    stateOf(`speaker-${name}`, agents === 'nothing' ? {} : report, { 'metallb.io/node-name': name }),
+  ]
+}
+
+function announcing({ bgp, allowed, nodes = NODES }: SetUp): KubeObject[] {
+  const spec = { nodeSelectors: allowed?.map(name => ({ matchLabels: { name } })) }
+  const advertisement = (kind: string) => object('metallb.io/v1beta1', kind, { name: 'all' }, { spec })
+  if (bgp === undefined) return [advertisement('L2Advertisement'), announcement('ServiceL2Status', 'web', 'n2')]
+  const session = { peer: '198.51.100.254', bgpStatus: 'Established', bfdStatus: bgp.bfd }
+  return [
+    advertisement('BGPAdvertisement'),
+    object('metallb.io/v1beta1', 'BFDProfile', { name: 'slow' }, { spec: { transmitInterval: 1000 } }),
+    peer('tor', { myASN: 1, peerASN: 2, peerAddress: session.peer, ...bgp.peer }),
+    ...nodes.map(node =>
+      object(
+        'frrk8s.metallb.io/v1beta1',
+        'BGPSessionState',
+        { name: node, namespace },
+        { status: { ...session, node } },
+      ),
+    ),
+    ...bgp.nodes.map(node => announcement('ServiceBGPStatus', 'web', node)),
+  ]
+}
+
+function clusterWith(setUp: SetUp): Cluster {
+  const { nodes = NODES, servers = ['n1'], pods = ['n2', 'n3'], controllers = ['n1'], annotations, more = [] } = setUp
+  const apiServers = servers.map(node => ({ addresses: [addressOf(node)] }))
+  const objects = [
+    ...nodes.flatMap(name => nodeObjects(name, setUp)),
+    ...controllers.map(node => daemon('controller', node, setUp.controller)),
+    stateOf('controller', { 'metallb.io/endpoint-removal-delay-ms': String(setUp.removalDelayMs ?? 0) }),
+    sliceOf('kubernetes', apiServers),
+    pool('lan', ['192.0.2.0/24']),
+    withMetadata(service('web', '192.0.2.10', setUp.spec), { annotations }),
+    podsOn('web', pods),
+    ...announcing(setUp),
+    ...more,
+  ]
+  return { ...clusterOf(objects, namespace), ...setUp.cluster }
+}
+
+function solePodsOf({ solePod = {}, pods = [] }: SetUp): Map<string, PodResource> {
+  if (solePod === 'unread') return new Map()
+  const { owner = 'ReplicaSet', spec } = solePod
+  const ownerReferences = owner ? [{ apiVersion: 'apps/v1', kind: owner, name: 'web', uid: '1', controller: true }] : []
+  const tolerations = [{ ...UNREACHABLE, tolerationSeconds: 300 }]
+  const one = { metadata: { name: 'web', ownerReferences }, spec: { nodeName: pods[0], tolerations, ...spec } }
+  return new Map([['default/web', one]])
+}
+
+function forecastWith(setUp: SetUp): Forecast {
+  const members = setUp.memberlist === false ? undefined : (setUp.nodes ?? NODES)
+  const view: ServiceView = {
+    node: 'n1',
+    speaker: { options: { ignoreExcludeLb: false, lbClass: '' }, members, held: [], interfaces: {} },
+    configuration: { differs: [] },
+    learned: { dataPlane: { kind: 'netfilter', message: '' }, ...setUp.learned },
+    sessions: [],
+  }
+  const answers = { views: setUp.isQueried === false ? [] : [view], silent: [] }
+  const observed = { cluster: clusterWith(setUp), answers, solePods: solePodsOf(setUp) }
+  return forecastOf(observed, rowsOf(observed, {}), OPTIONS)
+}
+
+const LOCAL = { spec: { externalTrafficPolicy: 'Local' } }
+const AGENTS = { agents: 'works' } as const
+const REMOVAL = { controller: ['--fast-endpoint-removal'] }
+const SLOW = { speaker: ['--failure-detection-time=4s'] }
+const ONE_POD = { pods: ['n3'] }
+const IPVS = { learned: { dataPlane: { kind: 'ipvs', message: '' } } } as const
+const ENDLESS = 'until the node returns'
+const byBgp = (spec: object, bfd?: string) => ({ ...LOCAL, bgp: { peer: spec, nodes: ['n2', 'n3'], bfd } })
+const sharingPods = (spec: object, nodes: string[]) => [service('other', undefined, spec), podsOn('other', nodes)]
+const NO_HEARTBEATS = { check: 'heartbeats' as const, traffic: '', nodes: ['n2'], disables: [], message: '', fix: '' }
+
+/** `says` is matched against the cause and the remedy. */
+const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
+  ['policy Local', LOCAL, 'n2 all about 1 s', /address moves to another node; -$/],
+  ['a longer detection time', { ...LOCAL, ...SLOW }, 'n2 all about 4 s', /set --failure-detection-time=400ms$/],
+  ["upstream's Pods", { ...LOCAL, learned: { chosenDetectionMs: 4000 } }, 'n2 all about 4 s', /address moves/],
+  ['blocked heartbeats', { ...LOCAL, learned: { blockedChecks: [NO_HEARTBEATS] } }, 'n2 all not known', /heartbeats/],
+  ['no speaker that answers', { ...LOCAL, isQueried: false }, 'n2 all not known', /no speaker could be queried/],
+  ['no memberlist', { memberlist: false }, `n2 all ${ENDLESS}`, /turn on memberlist$/],
+  ['no memberlist in the Pods', { memberlist: false, isQueried: false }, `n2 all ${ENDLESS}`, /memberlist is off/],
+  ['no memberlist, and policy Local', { ...LOCAL, memberlist: false }, 'n2 all about 50 s', /memberlist is off/],
+  [
+    'a majority of two',
+    { ...LOCAL, nodes: ['n2', 'n3'], speaker: ['--require-majority'] },
+    `n2 all ${ENDLESS}`,
+    /add a third node$/,
+  ],
+  ['one allowed node', { ...AGENTS, allowed: ['n2'] }, `n2 all ${ENDLESS}`, /L2Advertisement cover a second node$/],
+  ['a standby without a Pod', { ...LOCAL, allowed: ['n1', 'n2'] }, `n2 all ${ENDLESS}`, /run a Pod on a second node/],
+
+  ['policy Cluster', {}, 'n2 some about 50 s', /Kubernetes gives up on the node; turn on highAvailability$/],
+  ['a Pod on the only server', { pods: NODES }, `n1 some ${ENDLESS}`, /control plane dies.*highAvailability$/],
+  ['a Pod on one of two servers', { servers: ['n1', 'n3'] }, `n3 some ${ENDLESS}`, /control plane dies/],
+  ['three servers', { servers: NODES }, 'n2 some about 65 s', /Kubernetes gives up/],
+  ['a control plane outside', { servers: ['n9'], pods: NODES }, 'n1 some about 50 s', /on the node; turn/],
+  ['no sign of the control plane', { servers: [] }, 'n2 some about 50 s', /not known: whether the control plane/],
+  ['unready addresses', { ...REMOVAL, spec: { publishNotReadyAddresses: true } }, `n2 some ${ENDLESS}`, /publish/],
+
+  ['node agents', { ...AGENTS, pods: NODES }, 'n2 all about 1 s', /address moves/],
+  ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 some about 5 s', /agents avoid.*400ms$/],
+  ['node agents with IPVS', { agents: 'ipvs' }, 'n2 some about 50 s', /turn on highAvailability$/],
+  ['IPVS and a Pod on the server', { ...IPVS, pods: NODES }, `n1 some ${ENDLESS}`, /control plane on 3 nodes$/],
+  ['node agents without a report', { agents: 'nothing' }, 'n2 some not known', /whether the node agents/],
+  [
+    'node agents and session affinity',
+    { ...AGENTS, ...REMOVAL, removalDelayMs: 4000, spec: { sessionAffinity: 'ClientIP' } },
+    'n2 some about 6 s',
+    /controller removes its Pods there; -$/,
+  ],
+
+  ['endpoint removal', REMOVAL, 'n2 some about 2 s', /controller removes its Pods there; turn on avoidDeadNodes$/],
+  ['removal by one controller', { ...REMOVAL, controllers: ['n3'] }, 'n3 some about 50 s', /Kubernetes gives up/],
+  ['removal with one server', { ...REMOVAL, pods: NODES, controllers: NODES }, `n1 some ${ENDLESS}`, /control plane/],
+  ['removal with three servers', { ...REMOVAL, servers: NODES }, 'n2 some about 15 s', /controller removes/],
+  ['removal with two nodes', { ...REMOVAL, nodes: ['n2', 'n3'] }, 'n2 some about 50 s', /Kubernetes gives up/],
+  [
+    'an exemption from removal',
+    { ...REMOVAL, annotations: { 'metallb.io/remove-endpoints': 'false' } },
+    'n2 some about 50 s',
+    /Kubernetes gives up/,
+  ],
+  [
+    'removal of a Pod that is the last of another Service',
+    { ...REMOVAL, more: sharingPods({ type: 'ClusterIP' }, ['n3']) },
+    'n3 some about 50 s',
+    /Kubernetes gives up/,
+  ],
+  [
+    'removal of Pods that a Service with policy Local has too',
+    { ...REMOVAL, more: [service('z', '192.0.2.11', LOCAL.spec), podsOn('z', ['n2', 'n3'])] },
+    'n2 some about 2 s',
+    /controller removes/,
+  ],
+
+  ['BGP', { ...byBgp({}), ...AGENTS }, 'n2 some about 90 s', /router tor keeps .* 90 s .*; set holdTime: 9s$/],
+  ['a short hold time', byBgp({ holdTime: '9s' }), 'n2 some about 9 s', /; use BFD$/],
+  ['no hold time', byBgp({ holdTime: '0s' }), `n2 some ${ENDLESS}`, /without a limit/],
+  ['BFD', byBgp({ bfdProfile: 'slow' }, 'Up'), 'n2 some about 3 s', /until BFD notices; -$/],
+  ['BFD that is down', byBgp({ bfdProfile: 'slow' }, 'Down'), 'n2 some about 90 s', /BFD is not up/],
+  ['graceful restart', byBgp({ holdTime: '9s', enableGracefulRestart: true }), 'n2 some about 2 min', /restart/],
+  ['BGP from one node', { allowed: ['n1'], bgp: { peer: {}, nodes: ['n1'] } }, `n1 all ${ENDLESS}`, /BGPAdvertisement/],
+
+  ['one Pod', { ...ONE_POD, ...AGENTS }, 'n3 all until its Pod runs elsewhere, about 6 min', /run a second Pod/],
+  ['one Pod with policy Local', { ...LOCAL, pods: ['n2'] }, 'n2 all until its Pod runs elsewhere, about 6 min', /Pod/],
+  [
+    'one Pod with a short toleration',
+    { ...ONE_POD, solePod: { spec: { tolerations: [{ ...UNREACHABLE, tolerationSeconds: 10 }] } } },
+    'n3 all until its Pod runs elsewhere, about 60 s',
+    /no Pod on another node/,
+  ],
+  [
+    'one Pod that tolerates everything',
+    { ...ONE_POD, solePod: { spec: { tolerations: [{ operator: 'Exists' }] } } },
+    `n3 all ${ENDLESS}`,
+    /without a limit/,
+  ],
+  ['one Pod on the only server', { pods: ['n1'] }, `n1 all ${ENDLESS}`, /control plane dies too/],
+  ['one Pod of a StatefulSet', { ...ONE_POD, solePod: { owner: 'StatefulSet' } }, `n3 all ${ENDLESS}`, /StatefulSet/],
+  ['one Pod without an owner', { ...ONE_POD, solePod: { owner: '' } }, `n3 all ${ENDLESS}`, /no workload/],
+  ['one pinned Pod', { ...ONE_POD, solePod: { spec: { nodeSelector: { name: 'n3' } } } }, `n3 all ${ENDLESS}`, /fits/],
+  [
+    'one Pod with a volume',
+    { ...ONE_POD, solePod: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } } },
+    'n3 all until its Pod runs elsewhere, not known',
+    /volume/,
+  ],
+  ['one Pod, unread', { ...ONE_POD, solePod: 'unread' }, 'n3 all until its Pod runs elsewhere, not known', /not read/],
+
+  ['unread EndpointSlices', { cluster: { endpointSlices: [] } }, '- - not known', /EndpointSlice/],
+  ['unread statuses', { cluster: { l2Statuses: [], bgpStatuses: undefined } }, '- - not known', /statuses/],
+  ['unread pools', { cluster: { unread: ['ipaddresspools'] } }, '- - not known', /configuration was not read/],
+  ['an invalid pool', { more: [pool('bad', ['x'])] }, '- - not known', /not valid/],
+  ['no announcement', { cluster: { l2Statuses: [] } }, '- - not announced', /no ready node announces it/],
+]
+for (const [what, setUp, forecast, says] of CASES)
+  test(`${what}: ${forecast}`, () => {
+    const { node = '-', fails = '-', outage, cause, fix = '-' } = forecastWith(setUp).services[0]!
+    assert.equal(`${node} ${fails} ${outage}`, forecast)
+    assert.match(`${cause}; ${fix}`, says)
+  })
+
+test('the summary counts the Services by their time, the longest first', () => {
+  const served = (name: string, host: number, pods: string[], spec?: object) => [
+    service(name, `192.0.2.${host}`, spec),
+    podsOn(name, pods),
+    announcement('ServiceL2Status', name, pods[0]!),
+  ]
+  const more = [
+    ...served('local', 1, NODES, LOCAL.spec),
+    ...served('on-server-1', 2, ['n1']),
+    ...served('on-server-2', 3, ['n1']),
+    ...served('plain', 4, ['n2', 'n3']),
+    ...served('unread', 5, ['n2']),
+  ]
+  assert.equal(
+    forecastWith({ ...ONE_POD, more }).summary,
+    '2 Services lose new connections until the node returns, 1 for about 6 min, 1 for about 50 s, 1 for less; ' +
+      'not known for 1 Service; applications behind an ingress are not covered (details: metallbctl get failover)',
+  )
+})
+
+test('a cluster of one node gets one sentence', () => {
+  assert.deepEqual(forecastWith({ nodes: ['n2'] }), {
+    summary: 'the cluster has only one node, so all Services fail until it returns',
+    services: [],
+  })
+})
+
+test('Pods are read only for Services without a second node, and for at most 100', async () => {
+  const names = Array.from({ length: 150 }, (_, index) => `single-${index}`)
+  const cluster = clusterWith({ more: names.flatMap(name => [service(name), podsOn(name, ['n3'])]) })
+  const kube = { list: async () => [{ metadata: { name: 'web-n3' } }] } as never
+  assert.deepEqual(
+    [...(await readSolePods({ kube }, cluster)).keys()],
+    names.slice(0, 100).map(name => `default/${name}`),
+  )
+  const selected = await readSolePods({ kube }, cluster, { names: ['single-149', 'web'] })
+  assert.deepEqual([...selected.keys()], ['default/single-149'])
+})

@@ -1,0 +1,3 @@
+export { deadNodeRoutes } from './dead-node-routes.ts'
+export { type FailoverRow, type Forecast, forecastOf, NOT_COVERED } from './forecast.ts'
+export { readSolePods } from './pods.ts'
