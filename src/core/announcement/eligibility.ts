@@ -66,12 +66,6 @@ export function advertisementsOf<Ad extends L2Advertisement | BgpAdvertisement>(
   return ads.filter(({ pools, serviceSelectors }) => pools.has(pool.name) && selects(serviceSelectors, service.labels))
 }
 
-/** The nodes that would be candidates if each node had an endpoint of the Service. */
-export function possibleOwners(admitted: Admitted, state: ClusterState): ReadonlySet<string> {
-  const ads = advertisementsOf(admitted, state.config.l2Advertisements)
-  return selectionOf(ads, hasLinkPrefix(admitted), state).among(undefined).candidates
-}
-
 /** What all Services with the same advertisements have in common. */
 interface Selection {
   readonly scores: ReadonlyMap<string, number>
@@ -81,7 +75,7 @@ interface Selection {
 
 const selectionsIn = memoized((_: ClusterState) => new Map<string, Selection>())
 
-function selectionOf(ads: readonly L2Advertisement[], isFromLink: boolean, state: ClusterState): Selection {
+export function selectionOf(ads: readonly L2Advertisement[], isFromLink: boolean, state: ClusterState): Selection {
   const selections = selectionsIn(state)
   const key = [isFromLink, ...ads.map(ad => state.config.l2Advertisements.indexOf(ad))].join()
   if (!selections.has(key)) selections.set(key, select(ads, isFromLink, state))

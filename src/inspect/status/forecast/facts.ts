@@ -1,8 +1,14 @@
 /** What the outages depend on: first the facts about the cluster, and then those about one Service. */
 import { type NodeResource, removalDelayMsOf } from '../../../api/index.ts'
 import { stateOf } from '../../../control/shared/config/index.ts'
-import type { Admitted, ClusterState } from '../../../core/announcement/index.ts'
-import { admit, advertisementsOf, eligibleNodes, possibleOwners } from '../../../core/announcement/index.ts'
+import {
+  type Admitted,
+  admit,
+  advertisementsOf,
+  type ClusterState,
+  eligibleNodes,
+  possibleOwners,
+} from '../../../core/announcement/index.ts'
 import { type BgpAdvertisement, type Config, parseDuration } from '../../../core/config/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import { DEFAULT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
@@ -53,6 +59,8 @@ export class Facts {
   readonly controllers: readonly (string | undefined)[]
   /** The nodes that run the control plane. Undefined if nothing says where it runs. */
   readonly servers: ReadonlySet<string> | undefined
+  /** Those that have a speaker, and are not excluded from load balancing. */
+  readonly eligibleNodes: ReadonlySet<string>
   readonly services: ReadonlyMap<string, Cluster['services'][number]>
   readonly #state: ClusterState
   /** The one that keeps routes longest comes first. */
@@ -81,6 +89,7 @@ export class Facts {
     // Who may announce does not depend on endpoints or other Services here, and parsing those would take long.
     const state = clusterStateOf({ ...cluster, endpointSlices: [] }, config, [], options)
     this.#state = withViews(state, answers?.views ?? [])
+    this.eligibleNodes = eligibleNodes(this.#state)
     this.#routers = routersOf(observed, sessions).sort((a, b) => (a.ms > b.ms ? -1 : 1))
   }
 
@@ -109,7 +118,7 @@ export class Facts {
 
   #routersByNode(ads: readonly BgpAdvertisement[]): ServiceFacts['bgp'] {
     const routers = new Map<string, Router>()
-    for (const node of eligibleNodes(this.#state)) {
+    for (const node of this.eligibleNodes) {
       const getsRoutes = ({ name, nodes }: Router) =>
         nodes.has(node) && ads.some(ad => ad.nodes.has(node) && (ad.peers === 'all' || ad.peers.has(name)))
       const slowest = this.#routers.find(getsRoutes)

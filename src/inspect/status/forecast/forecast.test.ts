@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
 import type { PodResource } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/kubernetes/object.ts'
+import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import type { Learned, ServiceView } from '../../../speaker-api/index.ts'
 import {
   announcement,
@@ -31,6 +32,8 @@ interface SetUp {
   readonly annotations?: Record<string, string>
   /** The nodes that the advertisement selects. */
   readonly allowed?: string[]
+  readonly excluded?: string[]
+  readonly inSubnet?: string[]
   /** The spec of a BGPPeer. Then these nodes announce by BGP, and none by layer 2. */
   readonly bgp?: { readonly peer: object; readonly nodes: string[]; readonly bfd?: string }
   readonly speaker?: string[]
@@ -68,13 +71,18 @@ function stateOf(name: string, annotations: Record<string, string>, labels = {})
   return object('metallb.io/v1beta1', 'ConfigurationState', { name, labels, annotations })
 }
 
-function nodeObjects(name: string, { speaker, agents, memberlist }: SetUp): KubeObject[] {
+function nodeObjects(name: string, { speaker, agents, memberlist, excluded }: SetUp): KubeObject[] {
   const status = { addresses: [{ type: 'InternalIP', address: addressOf(name) }] }
   const env = memberlist === false ? [] : [{ name: 'METALLB_ML_LABELS', value: 'component=speaker' }]
   const problems = agents === 'ipvs' ? [{ feature: 'avoidDeadNodes', code: 'ipvs', message: 'IPVS' }] : []
   const report = { 'metallb.io/node-agent-problems': JSON.stringify(problems) }
   return [
-    object('v1', 'Node', { name, labels: { name } }, { status }),
+    object(
+      'v1',
+      'Node',
+      { name, labels: { name, ...(excluded?.includes(name) && { [EXCLUDE_LABEL]: '' }) } },
+      { status },
+    ),
     daemon('speaker', name, speaker, env),
     ...(agents ? [daemon('return-path', name, ['--avoid-dead-nodes-port=7949'])] : []),
     stateOf(`speaker-${name}`, agents === 'nothing' ? {} : report, { 'metallb.io/node-name': name }),
@@ -130,9 +138,14 @@ function solePodsOf({ solePod = {}, pods = [] }: SetUp): Map<string, PodResource
 
 function forecastWith(setUp: SetUp): Forecast {
   const members = setUp.memberlist === false ? undefined : (setUp.nodes ?? NODES)
+  const reportOf = (node: string) => {
+    const subnets = (setUp.inSubnet ?? NODES).includes(node) ? ['192.0.2.0/24'] : []
+    return { forwarding: 'confirmed', failingPorts: [], drainCordoned: false, subnets } as const
+  }
+  const reports = Object.fromEntries(NODES.map(node => [node, reportOf(node)]))
   const view: ServiceView = {
     node: 'n1',
-    speaker: { options: { ignoreExcludeLb: false, lbClass: '' }, members, held: [], interfaces: {} },
+    speaker: { options: { ignoreExcludeLb: false, lbClass: '' }, members, held: [], interfaces: {}, reports },
     configuration: { differs: [] },
     learned: { dataPlane: { kind: 'netfilter', message: '' }, ...setUp.learned },
     sessions: [],
@@ -169,7 +182,10 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
     `n2 all ${ENDLESS}`,
     /add a third node$/,
   ],
-  ['one allowed node', { ...AGENTS, allowed: ['n2'] }, `n2 all ${ENDLESS}`, /L2Advertisement cover a second node$/],
+  ['one allowed node', { ...AGENTS, allowed: ['n2'] }, `n2 all ${ENDLESS}`, /L2Advertisement select a second node/],
+  ['standbys in another subnet', { ...AGENTS, inSubnet: ['n2'] }, `n2 all ${ENDLESS}`, /in the address's subnet$/],
+  ['one standby in the subnet', { ...AGENTS, inSubnet: ['n2', 'n3'] }, 'n2 all about 1 s', /address moves/],
+  ['excluded standbys', { ...AGENTS, excluded: ['n1', 'n3'] }, `n2 all ${ENDLESS}`, /lacks the label/],
   ['a standby without a Pod', { ...LOCAL, allowed: ['n1', 'n2'] }, `n2 all ${ENDLESS}`, /run a Pod on a second node/],
 
   ['policy Cluster', {}, 'n2 some about 50 s', /Kubernetes gives up on the node; turn on highAvailability$/],
@@ -222,6 +238,12 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['BFD', byBgp({ bfdProfile: 'slow' }, 'Up'), 'n2 some about 3 s', /until BFD notices; -$/],
   ['BFD that is down', byBgp({ bfdProfile: 'slow' }, 'Down'), 'n2 some about 90 s', /BFD is not up/],
   ['graceful restart', byBgp({ holdTime: '9s', enableGracefulRestart: true }), 'n2 some about 2 min', /restart/],
+  [
+    'unread sessions',
+    { ...byBgp({}), spec: {}, cluster: { sessionStates: undefined } },
+    'n2 some not known',
+    /sessions/,
+  ],
   ['BGP from one node', { allowed: ['n1'], bgp: { peer: {}, nodes: ['n1'] } }, `n1 all ${ENDLESS}`, /BGPAdvertisement/],
 
   ['one Pod', { ...ONE_POD, ...AGENTS }, 'n3 all until its Pod runs elsewhere, about 6 min', /run a second Pod/],

@@ -3,6 +3,8 @@
  * the address by layer 2, it is a next hop of BGP routers, and it runs Pods.
  */
 import { CONNECT_MS, msUntilPauseIsRuledOut } from '../../../control/shared/node-verdict/index.ts'
+import { DEFAULT_HOLD_MS } from '../../../control/speaker/bgp/index.ts'
+import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import { DEFAULT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
 import type { ServiceRow } from '../services.ts'
 import { keepRoutes } from './dead-node-routes.ts'
@@ -22,6 +24,13 @@ const PROXY_SYNC_MS = 1000
 const MIN_SERVERS = 3
 
 const SECOND_POD = 'run a second Pod on another node'
+const SECOND_ELIGIBLE_NODE = `run a speaker on a second node that lacks the label ${EXCLUDE_LABEL}`
+const SECOND_ANNOUNCER = {
+  layer2: "let its L2Advertisement select a second node in the address's subnet",
+  bgp: 'let its BGPAdvertisement select a second node with a BGP session',
+}
+
+type Protocol = keyof typeof SECOND_ANNOUNCER
 
 export interface Outage {
   readonly node: string
@@ -49,36 +58,29 @@ export function outagesOf(row: ServiceRow, service: ServiceFacts, facts: Facts):
     // With policy Local, only the node itself sends connections to its Pods.
     else if (!service.isLocal) outages.push({ node, fails: 'some', ...untilPodsAreAvoided(node, service, facts) })
   }
-  for (const node of row.layer2) {
-    const stranded = withoutStandby(node, service.layer2, 'L2Advertisement', service)
-    outages.push({ node, fails: 'all', ...(stranded ?? untilAddressMoves(node, service, facts)) })
-  }
+  for (const node of row.layer2) outages.push({ node, fails: 'all', ...untilAddressMoves(node, service, facts) })
   for (const node of row.bgp) {
-    // Without an established session, the state of another one is not known.
-    const stranded = service.bgp.has(node) ? withoutStandby(node, service.bgp, 'BGPAdvertisement', service) : undefined
-    const fails = row.bgp.length === 1 ? 'all' : 'some'
-    outages.push({ node, fails, ...(stranded ?? untilRouteIsDropped(node, service)) })
+    outages.push({ node, fails: row.bgp.length === 1 ? 'all' : 'some', ...untilRouteIsDropped(node, service, facts) })
   }
   return outages
 }
 
 /** Undefined if another node can take the address, at once or with the Pod that replaces the only one. */
-function withoutStandby(
-  node: string,
-  allowed: ServiceFacts['layer2' | 'bgp'],
-  kind: string,
-  { isLocal, endpoints }: ServiceFacts,
-): Delay | undefined {
-  if (allowed.size <= (allowed.has(node) ? 1 : 0))
-    return { ms: Infinity, cause: 'no other node may announce it', fix: `let its ${kind} cover a second node` }
+function withoutStandby(node: string, protocol: Protocol, service: ServiceFacts, facts: Facts): Delay | undefined {
+  const { isLocal, endpoints, [protocol]: allowed } = service
+  if (allowed.size <= (allowed.has(node) ? 1 : 0)) {
+    const fix = facts.eligibleNodes.size > 1 ? SECOND_ANNOUNCER[protocol] : SECOND_ELIGIBLE_NODE
+    return { ms: Infinity, cause: 'no other node may announce it', fix }
+  }
   if (!isLocal || endpoints.size <= 1) return undefined
   for (const other of endpoints.keys()) if (other !== node && allowed.has(other ?? '')) return undefined
   const cause = 'no other node with one of its Pods may announce it'
-  return { ms: Infinity, cause, fix: `run a Pod on a second node that its ${kind} covers` }
+  return { ms: Infinity, cause, fix: 'run a Pod on a second node that may announce it' }
 }
 
 function untilAddressMoves(node: string, service: ServiceFacts, facts: Facts): Delay {
-  const { ms, unknown } = facts.detection
+  const stranded = withoutStandby(node, 'layer2', service, facts)
+  if (stranded !== undefined) return stranded
   if (!facts.hasMemberlist) {
     const cause = 'memberlist is off, so the other speakers do not notice the death'
     // With policy Local, the node stops being a candidate when it loses its endpoints.
@@ -91,15 +93,17 @@ function untilAddressMoves(node: string, service: ServiceFacts, facts: Facts): D
       cause: 'with --require-majority, one of two speakers may not announce',
       fix: 'add a third node',
     }
+  const { ms, unknown } = facts.detection
   if (unknown !== undefined) return { ms, isUnknown: true, cause: `its address must move, and ${unknown}` }
   return { ms, cause: 'its address moves to another node', fix: fasterDetection(facts) }
 }
 
-function untilRouteIsDropped(node: string, service: ServiceFacts): Delay {
+function untilRouteIsDropped(node: string, service: ServiceFacts, facts: Facts): Delay {
   const router = service.bgp.get(node)
   if (router === undefined)
-    return { ms: 0, isUnknown: true, cause: "the state of the node's BGP sessions was not read" }
-  return { ms: router.ms, cause: `${keepRoutes([router])} ${router.duration}`, fix: router.remedies[0] }
+    return { ms: DEFAULT_HOLD_MS, isUnknown: true, cause: "the state of the node's BGP sessions was not read" }
+  const cause = `${keepRoutes([router])} ${router.duration}`
+  return withoutStandby(node, 'bgp', service, facts) ?? { ms: router.ms, cause, fix: router.remedies[0] }
 }
 
 /** The Service has Pods on other nodes too. The fastest protection that covers it decides. */
