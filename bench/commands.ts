@@ -36,28 +36,49 @@ const asStored = (object: KubeObject) =>
     ...{ managedFields: [{ manager: 'kubectl', operation: 'Update', fieldsV1: FIELDS }] },
   })
 
-const installed = [
-  pod('controller', 'controller'),
-  ...nodes.flatMap(name => [node(name), speakerPod(name)]),
-  pool('all', [`${addressOf(0)}-${addressOf(count - 1)}`]),
-  ...numbers.flatMap(index => [service(`web-${index}`, addressOf(index)), slice(`web-${index}`, ownerOf(index))]),
-]
-const working = [
-  ...installed,
+/** The Pods are on the node that announces the Service, and on the next ones. */
+function sliceOf(index: number, pods: number): KubeObject {
+  const endpoints = Array.from({ length: pods }, (_, at) => {
+    const name = `web-${index}-${at}`
+    return {
+      addresses: [`10.0.0.${at + 1}`],
+      nodeName: ownerOf(index + at),
+      targetRef: { kind: 'Pod', name, uid: name },
+    }
+  })
+  return Object.assign(slice(`web-${index}`, ownerOf(index)), { endpoints })
+}
+
+function installation(podsOfEach: number, controllerFlags: string[] = []): KubeObject[] {
+  return [
+    pod('controller', 'controller', undefined, { containers: [{ args: controllerFlags }] }),
+    ...nodes.flatMap(name => [node(name), speakerPod(name)]),
+    pool('all', [`${addressOf(0)}-${addressOf(count - 1)}`]),
+    ...numbers.flatMap(index => [service(`web-${index}`, addressOf(index)), sliceOf(index, podsOfEach)]),
+  ]
+}
+
+const installed = installation(1)
+const announced = [
   advertisement,
   ...numbers.map(index => announcement('ServiceL2Status', `web-${index}`, ownerOf(index))),
 ]
+const working = [...installed, ...announced]
+/** The forecast has the most to do: it repeats the controller's decision on endpoint removal for each node. */
+const replicated = [...installation(3, ['--fast-endpoint-removal']), ...announced]
 const waiting = numbers.slice(0, 1000).map(index => service(`late-${index}`))
 
 const pools = numbers.slice(0, 1000).map(index => pool(`more-${index}`, [`10.2.${index >> 2}.${index & 3}/32`]))
 
 const CASES: [name: string, objects: KubeObject[], command: string, exitCode: number][] = [
   ['all work', working, 'status', 0],
+  ['all work, 3 Pods each', replicated, 'status', 0],
   ['none is announced', installed, 'status', 1],
   ['none is announced, 1,000 pools', [...installed, ...pools], 'status', 1],
   ['1,000 more find the pool full', [...working, ...waiting], 'status', 1],
   ['all work', working, 'get addresses', 0],
   ['all work', working, 'get addresses -o yaml', 0],
+  ['all work, 3 Pods each', replicated, 'get failover', 0],
   ['all work', working, 'get pools', 0],
   ['all work', working, 'get nodes', 0],
   ['all work', working, `explain ${addressOf(count - 1)}`, 0],
