@@ -7,8 +7,7 @@ const FORBIDDEN =
 /** One sentence in place of output that has such a refusal. Any other output is returned as it is. */
 export function explainForbidden(output: string): string {
   const [, user, verb, resource, group, namespace] = FORBIDDEN.exec(output.replaceAll('\\"', '"')) ?? []
-  // Helm also prints the log of the chart's Job, which may have waited for its new Role and then failed otherwise.
-  if (user === undefined || output.includes('Waiting: ')) return output
+  if (user === undefined) return output
   const name = group ? `${resource}.${group}` : resource
   const scope = namespace === undefined ? 'the whole cluster' : `the namespace ${namespace}`
   return `the user ${user} lacks the permission to ${verb} ${name} in ${scope}`

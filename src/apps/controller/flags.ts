@@ -15,7 +15,7 @@ export const controllerFlags = {
     type: 'string',
     default: '',
     env: 'METALLB_DEPLOYMENT',
-    help: 'Deployment that owns the memberlist Secret',
+    help: 'Deployment that owns the Secrets that the controller creates',
   },
   'service-conditions': {
     type: 'bool',

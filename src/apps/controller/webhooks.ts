@@ -93,6 +93,7 @@ function rotation(platform: Platform<ControllerFlags>, serving: ServingPair): Ce
     log,
     namespace,
     secretName,
+    deployment: flags.deployment,
     serving,
     certificates: x509Certificates,
     host: `${flags['cert-service-name']}.${namespace}.svc`,

@@ -17,7 +17,7 @@ export interface ConfigureOptions extends Settings {
   print(line: string): void
 }
 
-/** Less than the five minutes that Helm waits by default, so that it can show the reason. */
+/** Less than the five minutes that Helm waits by default, so that the log has the reason when Helm fails. */
 const MAX_WAIT_MS = 270_000
 const RETRY_MS = 1000
 const JOB_LABEL = 'metallb.io/job'

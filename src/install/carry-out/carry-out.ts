@@ -14,6 +14,7 @@ import { pullTestPod } from '../temporary-pods.ts'
 import { readBaseline } from './baseline.ts'
 import { closingCheck } from './closing-check.ts'
 import { importImages, removeTemporaryPods } from './import.ts'
+import { rethrowWithJobLog } from './job-log.ts'
 import { testPull } from './pull-test.ts'
 import { waitForRollout } from './rollout.ts'
 import { CannotHeal, StuckPods } from './stuck-pods.ts'
@@ -113,7 +114,8 @@ async function applyRelease(
   stop: Promise<Error>,
 ) {
   const args = action.argsFor(host.programs.chartFolder('metallb'))
-  const notes = notesIn(await host.terminal.step(`applying ${target}`, () => cluster.helm(args, { stop })))
+  const upgrade = () => cluster.helm(args, { stop }).catch(error => rethrowWithJobLog(cluster, error))
+  const notes = notesIn(await host.terminal.step(`applying ${target}`, upgrade))
   if (action.addresses.length > 0) await requireAddresses(cluster, action.addresses)
   if (notes) host.terminal.print(`\n${notes}\n`)
 }

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { ipAddressPools, jobs } from '../../../src/api/index.ts'
 import { KINDS } from '../../../src/control/configure/change.ts'
+import { rethrowWithJobLog } from '../../../src/install/carry-out/job-log.ts'
 import { type Output, run } from '../../../src/lab/index.ts'
-import { CHART, HELM, merged, template, type Values } from '../../framework/deploy/helm.ts'
+import { CHART, HELM, merged, render, template, type Values } from '../../framework/deploy/helm.ts'
 import {
   addressesOf,
   apply,
@@ -18,6 +19,7 @@ import {
 import { HELM_3 } from '../../framework/programs.ts'
 import { until } from '../../framework/until.ts'
 import { poolYaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
+import { withJobLog } from '../shared/job-log.ts'
 
 const RANGE = '192.168.10.200-192.168.10.209'
 const WIDER = '192.168.10.200-192.168.10.219'
@@ -60,7 +62,9 @@ interface Installer {
 
 function helmOf(program: string) {
   const helm = (args: string[], values: Values = {}) =>
-    run([program, `--namespace=${namespace}`, ...args], { input: JSON.stringify(values), timeoutMs: 400_000 })
+    withJobLog(() =>
+      run([program, `--namespace=${namespace}`, ...args], { input: JSON.stringify(values), timeoutMs: 400_000 }),
+    )
   return {
     deploy: (values: Values) => helm(['upgrade', '--install', 'metallb', CHART, '--values=-'], merged(BASE, values)),
     rollBack: () => helm(['rollback', 'metallb', '1']),
@@ -110,6 +114,15 @@ async function needsConsent(installer: Installer, values: Values): Promise<void>
   await succeeds(installer.deploy({ ...values, acceptLoss: /acceptLoss=([\w-]+)/.exec(refusal)![1] }))
 }
 
+/** The installer's plan refuses all that it can foresee, so this calls only the part that follows a failure of Helm. */
+async function installerShowsReason(program: string): Promise<void> {
+  const args = ['upgrade', 'metallb', CHART, `--namespace=${namespace}`, '--values=-']
+  const values = merged(BASE, { addresses: ['192.168.10.230/32'] })
+  const { stderr } = await run([program, ...args], { input: JSON.stringify(values), timeoutMs: 400_000 })
+  const cluster = { kubectl: (args: readonly string[]) => kubectl(...args) }
+  await assert.rejects(rethrowWithJobLog(cluster, new Error(stderr)), /default\/web would lose its address/)
+}
+
 function commonTests(installer: Installer): void {
   before(async () => {
     await emptyCluster()
@@ -150,6 +163,15 @@ describe('configuration in values, with Helm 4', () => {
   const helm = helmOf(HELM)
   commonTests(helm)
 
+  test("the installer shows the Job's reason", () => installerShowsReason(HELM))
+
+  test("the API server admits the Job beside the controller's AppArmor profile", async () => {
+    const podAnnotations = { 'container.apparmor.security.beta.kubernetes.io/controller': 'runtime/default' }
+    const objects = await render(merged(BASE, { addresses: [RANGE], controller: { podAnnotations } }))
+    const input = JSON.stringify(objects.find(({ kind }) => kind === 'Job'))
+    await succeeds(run(['kubectl', 'create', '--dry-run=server', '--filename=-'], { input }))
+  })
+
   test('a change of an immutable field stops the other changes too', async () => {
     const configuration = { bgpPeers: { router: { spec: { enableGracefulRestart: true } } } }
     await isRefused(helm, merged(ALL_KINDS, { addresses: [WIDER], configuration }), /enableGracefulRestart/i)
@@ -168,11 +190,23 @@ describe('configuration in values, with Helm 4', () => {
     await needsConsent(helm, {})
     assert.deepEqual(await names(), [FOREIGN])
   })
+
+  test('a Secret that the controller has created again goes with its Deployment', async () => {
+    const secret = () => kubectl('get', 'secret/metallb-webhook-cert', '--ignore-not-found', '--output=name')
+    await kubectl('delete', '--wait=false', 'secret/metallb-webhook-cert')
+    await until(async () => (await secret()) !== '', 'the controller to create it')
+    await kubectl('delete', 'deployment/metallb-controller')
+    await until(async () => (await secret()) === '', 'Kubernetes to delete it')
+    await succeeds(helm.uninstall())
+    await succeeds(helm.deploy({}))
+  })
 })
 
 describe('configuration in values, with Helm 3', () => {
   const helm = helmOf(HELM_3)
   commonTests(helm)
+
+  test("the installer shows the Job's reason", () => installerShowsReason(HELM_3))
 
   test('with crds.keep the pool outlives the release, and goes with its entry in the next one', async () => {
     const crds = { keep: true }

@@ -22,6 +22,7 @@ import { until } from '../../framework/until.ts'
 import { layer2Yaml, serviceYaml } from '../../framework/workloads/index.ts'
 import { pickerOf } from '../api-server/seeded-files.ts'
 import { deploy, releaseValues } from '../install/deploy-command.ts'
+import { withJobLog } from './job-log.ts'
 
 const LOSS = /Service default\/web would lose its address.*acceptLoss=/s
 /** These get their addresses automatically. All other Services request theirs. */
@@ -226,9 +227,8 @@ export class Administrator {
   }
 
   #helm(command: string, ...args: string[]): Promise<Output> {
-    return run(['helm', command, 'metallb', ...args, `--namespace=${namespace}`, ...this.#conflictFlags], {
-      timeoutMs: 400_000,
-    })
+    const argv = ['helm', command, 'metallb', ...args, `--namespace=${namespace}`, ...this.#conflictFlags]
+    return withJobLog(() => run(argv, { timeoutMs: 400_000 }))
   }
 
   #helmUpgrade(...values: string[]): Promise<Output> {

@@ -257,8 +257,7 @@ test('a missing permission is named in one sentence', () => {
       explainForbidden(output),
       'the user ann lacks the permission to list resourcequotas in the namespace lb',
     )
-  for (const output of ['timed out', `Waiting: ${ofHelm}\nService default/web would lose its address`])
-    assert.equal(explainForbidden(output), output)
+  assert.equal(explainForbidden('timed out'), 'timed out')
 })
 
 test('a release stays its own without its values, but not with other images or another chart', async () => {

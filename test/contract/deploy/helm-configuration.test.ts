@@ -59,3 +59,31 @@ test("the Job's Pod lacks the labels by which scripts wait, and its NetworkPolic
   const policy = objects.find(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.name === 'metallb-configure')
   assert.partialDeepStrictEqual(policy, { spec: { podSelector: { matchLabels: labels } } })
 })
+
+test("no hook asks Helm for its log, which crashes Flux's helm-controller", { skip }, async () => {
+  assert.doesNotMatch(JSON.stringify(await render({ ...SMALL, addresses })), /hook-output-log-policy/)
+})
+
+test('acceptLoss changes an object that is no hook, so that Argo CD syncs', { skip }, async () => {
+  const comparedWith = async (acceptLoss: string) => {
+    const objects = await render({ ...SMALL, addresses, acceptLoss })
+    return JSON.stringify(objects.filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']))
+  }
+  assert.equal(new Set(await Promise.all(['', 'change-1', 'change-2'].map(comparedWith))).size, 3)
+})
+
+test("the Job's container gets the controller's AppArmor profile, and no other container is named", {
+  skip,
+}, async () => {
+  const apparmor = 'container.apparmor.security.beta.kubernetes.io'
+  const podAnnotations = {
+    [`${apparmor}/controller`]: 'runtime/default',
+    [`${apparmor}/sidecar`]: 'unconfined',
+    'example.com/controller': 'kept',
+  }
+  const objects = await render({ ...SMALL, addresses, controller: { podAnnotations } })
+  assert.deepEqual(objects.find(({ kind }) => kind === 'Job')!.spec!.template!.metadata.annotations, {
+    [`${apparmor}/configure`]: 'runtime/default',
+    'example.com/controller': 'kept',
+  })
+})

@@ -77,6 +77,20 @@ describe('registries', options, () => {
       assert.ok(repositories.includes(expected), String(repositories))
     })
 
+  test("upstream's repository is refused with our version, and admitted with one of its own", async () => {
+    for (const name of ['controller', 'speaker']) {
+      const repository = `quay.io/metallb/${name}`
+      for (const image of [
+        { repository, tag: null },
+        { registry: 'quay.io', repository: `metallb/${name}` },
+      ]) {
+        const { stderr } = await template({ [name]: { image } })
+        assert.match(stderr, new RegExp(`${repository}:\\S+ does not exist.*Remove .*${name}\\.image\\.repository`))
+      }
+      assert.ok((await repositoriesOf({ [name]: { image: { repository, tag: 'v0.16.1' } } })).includes(repository))
+    }
+  })
+
   test('one that leads to the placeholder on Docker Hub is refused', async () => {
     const image = { registry: 'docker.io', repository: 'registry.example.com/metallb-ts/speaker' }
     assert.match((await template({ speaker: { image } })).stderr, /would become docker\.io\/metallb-ts\/speaker/)

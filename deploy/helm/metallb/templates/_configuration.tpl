@@ -65,9 +65,9 @@ metadata:
     metallb.io/job: configure
   annotations:
     helm.sh/hook: {{ last . | ternary "post-rollback" "post-install,post-upgrade" }}
-    # A Job that has succeeded stays too, because its log may have a warning with a code that Helm has not shown.
+    # A Job that has succeeded stays too, because its log may have a warning with a code.
+    # Helm is not asked to print that log: hook-output-log-policy crashes Flux's helm-controller (fluxcd/helm-controller#1562).
     helm.sh/hook-delete-policy: before-hook-creation
-    helm.sh/hook-output-log-policy: hook-failed,hook-succeeded
 spec:
   # The program itself repeats what may succeed later.
   backoffLimit: 0
@@ -83,6 +83,22 @@ app.kubernetes.io/name: {{ include "metallb.name" . | trunc 53 | trimSuffix "-" 
 app.kubernetes.io/component: configure
 {{- end }}
 
+{{/*
+The controller's Pod annotations, as JSON for the Job's Pod. Those of AppArmor and seccomp name a container, which the Pod must have.
+So the controller's profile goes to the Job's container, and those of further containers are left out.
+*/}}
+{{- define "metallb.configure.annotations" -}}
+{{- $annotations := dict }}
+{{- range $name, $value := . }}
+{{- if not (regexMatch `^container\.(apparmor|seccomp)\.security\.` $name) }}
+{{- $_ := set $annotations $name $value }}
+{{- else if eq (base $name) "controller" }}
+{{- $_ := set $annotations (print (dir $name) "/configure") $value }}
+{{- end }}
+{{- end }}
+{{- toJson $annotations }}
+{{- end }}
+
 {{/* The Pod of the Job. It runs where the controller may, with its image. */}}
 {{- define "metallb.configure.pod" -}}
 {{- $isRollback := last . }}
@@ -95,7 +111,7 @@ metadata:
     {{- with $controller.labels }}
     {{- include "metallb.texts" . | nindent 4 }}
     {{- end }}
-  {{- with $controller.podAnnotations }}
+  {{- with include "metallb.configure.annotations" $controller.podAnnotations | fromJson }}
   annotations: {{- include "metallb.texts" . | nindent 4 }}
   {{- end }}
 spec:

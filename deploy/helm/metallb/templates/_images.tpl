@@ -1,7 +1,13 @@
 {{/* The image of a container: (list . .Values.speaker.image) */}}
 {{- define "metallb.image" -}}
-{{- $image := last . -}}
-image: {{ printf "%s:%s" (include "metallb.repository" .) ($image.tag | default (first .).Chart.AppVersion) | quote }}
+{{- $image := last . }}
+{{- $version := (first .).Chart.AppVersion }}
+{{- $name := printf "%s:%s" (include "metallb.repository" .) ($image.tag | default $version) }}
+{{- /* Values that were copied from upstream's chart name its repositories, and leave the tag to the chart. */}}
+{{- if has $name (list (print "quay.io/metallb/controller:" $version) (print "quay.io/metallb/speaker:" $version)) }}
+{{- fail (printf "the image %s does not exist, because that repository is upstream's and the version is ours. Remove controller.image.repository and speaker.image.repository from your values, or name your own registry there" $name) }}
+{{- end -}}
+image: {{ quote $name }}
 {{- with $image.pullPolicy }}
 imagePullPolicy: {{ . }}
 {{- end }}

@@ -16,6 +16,10 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 data:
   objects: {{ b64enc $objects }}
+{{- with .Values.acceptLoss }}
+  # Argo CD compares no hooks, so it runs the Job again only if another object changes with the code.
+  acceptLoss: {{ b64enc . }}
+{{- end }}
 {{- if or (ne $objects "[]") (ne ($former | default "[]") "[]") $mayDelete }}
 {{- if $former }}
   former: {{ b64enc $former }}

@@ -73,8 +73,8 @@ spec:
             - { name: METALLB_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             {{- if and $.Values.speaker.enabled $.Values.speaker.memberlist.enabled }}
             - { name: METALLB_ML_SECRET_NAME, value: {{ include "metallb.memberlist" $ }} }
-            - { name: METALLB_DEPLOYMENT, value: {{ include "metallb.component.fullname" $me }} }
             {{- end }}
+            - { name: METALLB_DEPLOYMENT, value: {{ include "metallb.component.fullname" $me }} }
             {{- with include "metallb.bgpType" $ }}
             - { name: METALLB_BGP_TYPE, value: {{ . }} }
             {{- end }}

@@ -4,6 +4,8 @@ import { x509Certificates } from '../../../adapters/certificates/index.ts'
 import {
   bgpPeerCrd,
   customResourceDefinitions,
+  type DeploymentResource,
+  deployments,
   type SecretResource,
   secrets,
   validatingWebhookConfigurations,
@@ -22,12 +24,14 @@ import { CHECK_MS } from './rotation.ts'
 
 const namespace = 'metallb-system'
 const REF = { namespace, name: 'metallb-webhook-cert' }
+const DEPLOYMENT = { namespace, name: 'controller' }
 const HOST = `metallb-webhook-service.${namespace}.svc`
 const DAY_MS = 86_400_000
 
 function cluster() {
   const kube = new FakeKube()
   kube.put(secrets, { metadata: REF })
+  kube.put(deployments, { metadata: DEPLOYMENT } as DeploymentResource)
   kube.put(customResourceDefinitions, bgpPeerCrd)
   overwrite(kube)
   return kube
@@ -67,6 +71,7 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
     serving,
     namespace,
     secretName: REF.name,
+    deployment: DEPLOYMENT.name,
     host: HOST,
     certificates,
     sources: {
@@ -281,6 +286,22 @@ test('a missing Secret is created, and readiness reports missing permissions', a
   refuse = false
   await until('ready', () => rotation.ready() === true, clock)
   await rotation.stop()
+})
+
+test('a Secret that is created again goes with the Deployment, and none is created after it', async () => {
+  const kube = cluster()
+  const { rotation, clock, log } = replica(kube)
+  await until('ready', () => rotation.ready() === true, clock)
+  kube.remove(secrets, REF)
+  await until('created', () => kube.peek(secrets, REF) !== undefined, clock)
+  const { uid } = kube.peek(deployments, DEPLOYMENT)!.metadata
+  assert.partialDeepStrictEqual(kube.peek(secrets, REF)!.metadata.ownerReferences, [{ kind: 'Deployment', uid }])
+
+  kube.remove(deployments, DEPLOYMENT)
+  kube.remove(secrets, REF)
+  await until('an attempt', () => /deployments.*not found/.test(JSON.stringify(log.lines)), clock)
+  await rotation.stop()
+  assert.equal(kube.peek(secrets, REF), undefined)
 })
 
 test('the newer key pair of Secret and files is served, or that of the Secret if both are equal', async () => {

@@ -7,6 +7,7 @@ import {
   type CustomResourceDefinition,
   customResourceDefinitions,
   decodeBase64Text,
+  deployments,
   encodeBase64Ascii,
   type SecretResource,
   secrets,
@@ -29,6 +30,7 @@ import {
   type Task,
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
+import { referenceToDeployment } from '../owner-reference.ts'
 import { type Decision, decideRenewal, type HeldKeys, keysOf } from './decide.ts'
 import { type BundlePatch, CONVERTED_CRD, calledNames, patchConversion, patchWebhooks } from './inject.ts'
 import type { ServingPair } from './serving.ts'
@@ -41,6 +43,8 @@ export interface RotationOptions {
   /** The location of the Secret. */
   readonly namespace: string
   readonly secretName: string
+  /** The controller's Deployment, which owns the Secret if the controller has to create it. Empty if it is not known. */
+  readonly deployment: string
   /** The DNS name of the Service that API servers call. */
   readonly host: string
   readonly sources: RotationSources
@@ -193,9 +197,20 @@ export class CertificateRotation implements Task {
    */
   #write(secret: SecretResource | undefined, data: Record<string, string>): Promise<SecretResource> {
     const { kube } = this.#options
-    if (secret === undefined) return kube.create(secrets, { metadata: this.#secretRef, type: 'Opaque', data })
+    if (secret === undefined) return this.#create(data)
     const body = { metadata: { resourceVersion: secret.metadata.resourceVersion }, data }
     return kube.patch(secrets, this.#secretRef, { type: 'merge', body, fieldManager: FIELD_MANAGER })
+  }
+
+  /**
+   * The Secret may be missing because MetalLB is being removed. Helm refuses to install over one that is left, so it
+   * gets the Deployment as its owner. Rejects with NOT_FOUND if that is gone already.
+   */
+  async #create(data: Record<string, string>): Promise<SecretResource> {
+    const { kube, namespace, deployment } = this.#options
+    const owner = deployment === '' ? undefined : await kube.get(deployments, { namespace, name: deployment })
+    const metadata = { ...this.#secretRef, ownerReferences: owner && [referenceToDeployment(owner)] }
+    return kube.create(secrets, { metadata, type: 'Opaque', data })
   }
 
   /** The values of the Secret in base64. A CA that may be valid for API servers stays trusted during a renewal. */

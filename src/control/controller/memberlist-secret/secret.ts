@@ -14,6 +14,7 @@ import {
   type Task,
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
+import { referenceToDeployment } from '../owner-reference.ts'
 
 interface SecretOptions {
   readonly kube: KubeApi
@@ -56,10 +57,10 @@ function getOwner({ kube, namespace, deployment }: SecretOptions): Promise<KubeO
 /** Returns undefined if another controller or a user was faster. */
 async function create(
   { kube, namespace, name }: SecretOptions,
-  { metadata: owner }: KubeObject,
+  owner: KubeObject,
   data: SecretResource['data'],
 ): Promise<SecretResource | undefined> {
-  const ownerReferences = [{ apiVersion: 'apps/v1', kind: deployments.kind, name: owner.name, uid: owner.uid ?? '' }]
+  const ownerReferences = [referenceToDeployment(owner)]
   try {
     return await kube.create(secrets, { metadata: { name, namespace, ownerReferences }, type: 'Opaque', data })
   } catch (error) {
