@@ -13,3 +13,10 @@ export function podsOf(component: Component | 'return-path', pods: readonly PodR
 export function isPodReady({ status }: PodResource): boolean {
   return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
 }
+
+/** Our charts and manifests name this port wherever a speaker sends heartbeats, and upstream's never do. */
+export function declaresHeartbeats(
+  containers: readonly { name?: string; ports?: readonly { name?: string }[] }[],
+): boolean {
+  return containers.some(({ ports = [] }) => ports.some(({ name }) => name === 'heartbeat'))
+}

@@ -5,7 +5,7 @@
  * releases can read them in no other way. In every other Pod, and outside a Pod, metrics need TLS and a token.
  */
 import { type Access, type ApiServerWait, type OwnPod, podOfToken } from '../adapters/kube/index.ts'
-import { ipAddressPools, type PodResource, pods } from '../api/index.ts'
+import { declaresHeartbeats, ipAddressPools, type PodResource, pods } from '../api/index.ts'
 import { KubeError } from '../ports/index.ts'
 
 export interface OwnPodQuery {
@@ -20,7 +20,7 @@ export interface OwnPodQuery {
 
 export interface FoundPod extends OwnPod {
   readonly hasPlainMetrics: boolean
-  /** Our charts and manifests name this port wherever a speaker sends heartbeats, and upstream's never do. */
+  /** The Pod was written for upstream. */
   readonly lacksHeartbeatPort: boolean
 }
 
@@ -64,10 +64,6 @@ async function readIfPermitted({ contact, namespace }: OwnPodQuery, name: string
       throw error
     }),
   )
-}
-
-export function declaresHeartbeats(containers: readonly { ports?: readonly { name?: string }[] }[]): boolean {
-  return containers.some(({ ports = [] }) => ports.some(({ name }) => name === 'heartbeat'))
 }
 
 /**

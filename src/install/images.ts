@@ -7,15 +7,24 @@ export const ARCHITECTURES = ['amd64', 'arm64']
 export const NO_REGISTRY = 'metallb.invalid'
 /** Stands for the tag of images that are not built yet. */
 export const UNKNOWN_TAG = 'TAG'
+/** Stands for a registry that the user has yet to choose. */
+export const UNKNOWN_REGISTRY = 'REGISTRY'
 export const PULL_SECRET = 'metallb-registry'
 
 const LOCAL_TAG = /-deploy\.[0-9a-f]+$/
 /** Upstream's tags begin with a v. */
 const RELEASE_TAG = /^\d+\.\d+\.\d+(-[\w.-]+)?$/
 
-/** `release` is the registry that a release's metallbctl knows, and `registry` one that the user has named. */
+/**
+ * `release` is the registry that a release's metallbctl knows, and `registry` one that the user has named. A build of a
+ * clone has `none`, which is enough to print the lines for Git.
+ */
 export type ImageSource =
-  { readonly kind: 'local' } | { readonly kind: 'registry' | 'release'; readonly registry: string }
+  { readonly kind: 'local' | 'none' } | { readonly kind: 'registry' | 'release'; readonly registry: string }
+
+export const NO_IMAGES =
+  'this build knows no images: name a registry or an OCI archive with --images, ' +
+  'or run npm run deploy in a clone, which builds them'
 
 export interface DeployedImages {
   /** Undefined if they are imported. */

@@ -1,4 +1,4 @@
-export { IMAGES, type ImageSource, localTag } from './images.ts'
+export { IMAGES, type ImageSource, localTag, NO_IMAGES } from './images.ts'
 export { install, NOTHING_CHANGED } from './install.ts'
 export { isRegistry, type Options, parseRegistry, poolEntryOf } from './options.ts'
 export type { Product } from './request.ts'

@@ -26,6 +26,8 @@ export interface Invocation {
 
 export interface Product {
   readonly version: string
+  /** Where this release was published. Undefined for the build of a clone. */
+  readonly registry: string | undefined
   /** The chart, as printed commands name it. */
   readonly chart: string
   /** The objects of a file in deploy/all-in-one. Each call returns new ones, so the caller may change them. */

@@ -1,5 +1,5 @@
 /** Finds the MetalLB that runs in the cluster, ours or upstream's. */
-import { COMPONENT_LABELS, type Component, type PodResource } from '../api/index.ts'
+import { COMPONENT_LABELS, type Component, declaresHeartbeats, type PodResource } from '../api/index.ts'
 import type { KubeObject } from '../core/kubernetes/object.ts'
 import { containerOf, settingOf } from '../inspect/source/index.ts'
 import { type DeployedImages, deployedImages } from './images.ts'
@@ -34,6 +34,14 @@ export function isComponent({ metadata: { labels = {} } }: KubeObject, component
   return isMetallb && COMPONENT_LABELS.some(label => labels[label] === component)
 }
 
+export const isFromChart = ({ main }: Running): boolean => main.metadata.labels?.['helm.sh/chart'] !== undefined
+
+/** Whether the Pods are those of our chart or manifests. Only our chart has the version of its programs. */
+export function hasOurPods({ main }: Running): boolean {
+  const { 'helm.sh/chart': chart, 'app.kubernetes.io/version': version } = main.metadata.labels ?? {}
+  return declaresHeartbeats(main.spec.template.spec.containers) || chart === `metallb-${version}`
+}
+
 export function findRunning(all: readonly Workload[]): Running | undefined {
   const speakers = all.filter(workload => isComponent(workload, 'speaker'))
   const candidates = speakers.length > 0 ? speakers : all.filter(workload => isComponent(workload, 'controller'))
@@ -62,5 +70,7 @@ export interface Place {
 
 /** Where MetalLB runs, or will be installed. */
 export function placeOf(running?: Running): Place {
-  return { namespace: running?.namespace ?? NAMESPACE, release: running?.release ?? 'metallb' }
+  // A tool that only renders the chart leaves the release's name in the selectors.
+  const rendered = running?.main.spec.selector?.matchLabels?.['app.kubernetes.io/instance']
+  return { namespace: running?.namespace ?? NAMESPACE, release: running?.release ?? rendered ?? 'metallb' }
 }

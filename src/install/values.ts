@@ -5,6 +5,7 @@ export interface Values {
   readonly acceptLoss?: string
   readonly addresses?: readonly string[]
   readonly configuration?: { l2Advertisements?: { default?: object | false | null } }
+  readonly crds?: { keep?: boolean }
   readonly highAvailability?: boolean
   readonly keepConnections?: { enabled?: boolean | null }
   readonly avoidDeadNodes?: { enabled?: boolean | null }
@@ -17,6 +18,7 @@ export interface Values {
     ignoreExcludeLB?: boolean
     frr?: { enabled?: boolean }
     flags?: Record<string, unknown>
+    image?: { repository?: string; tag?: string }
   }
   readonly controller?: {
     replicas?: number
@@ -26,27 +28,37 @@ export interface Values {
   }
 }
 
-interface Defaults {
+/** A path such as `keepConnections.enabled`, and its value. */
+export type Setting = readonly [path: string, value: string | number | boolean]
+
+export const setArgs = (settings: readonly Setting[]): string[] =>
+  settings.flatMap(([path, value]) => ['--set', `${path}=${value}`])
+
+export function withSettings(values: Values, settings: readonly Setting[]): Values {
+  return settings.reduce((all, [path, value]) => withValue(all, path, value), values)
+}
+
+export interface Defaults {
   readonly highAvailability: boolean
   readonly bgpMode: string
 }
 
 /** Each is left out if the user has that value, because `--set` would override files and the installed values. */
-export function defaultArgs(values: Values, { highAvailability, bgpMode }: Defaults, nodeCount: number): string[] {
-  const args: string[] = []
-  if (values.highAvailability === undefined) args.push('--set', `highAvailability=${highAvailability}`)
+export function defaultSettings(values: Values, { highAvailability, bgpMode }: Defaults, nodeCount: number): Setting[] {
+  const settings: Setting[] = []
+  if (values.highAvailability === undefined) settings.push(['highAvailability', highAvailability])
   if (values.frrk8s?.enabled === undefined)
-    args.push('--set', `frrk8s.enabled=${bgpMode === 'frr-k8s' && !values.frrk8s?.external}`)
-  if (values.speaker?.frr?.enabled === undefined && bgpMode === 'frr') args.push('--set', 'speaker.frr.enabled=true')
+    settings.push(['frrk8s.enabled', bgpMode === 'frr-k8s' && !values.frrk8s?.external])
+  if (values.speaker?.frr?.enabled === undefined && bgpMode === 'frr') settings.push(['speaker.frr.enabled', true])
   // The disruption budget of two replicas would block a drain of the only node.
-  if (values.controller?.replicas === undefined && nodeCount === 1) args.push('--set', 'controller.replicas=1')
-  return args
+  if (values.controller?.replicas === undefined && nodeCount === 1) settings.push(['controller.replicas', 1])
+  return settings
 }
 
 /** Helm 3 would forget the null in a second run with the same arguments, and the advertisement would come back. */
-export function noLayer2Args({ addresses, configuration }: Values): string[] {
+export function noLayer2Settings({ addresses, configuration }: Values): Setting[] {
   const isDropped = addresses?.length && configuration?.l2Advertisements?.default === null
-  return isDropped ? ['--set', 'configuration.l2Advertisements.default=false'] : []
+  return isDropped ? [['configuration.l2Advertisements.default', false]] : []
 }
 
 /** What `--set` does, for a path such as `keepConnections.enabled`. */

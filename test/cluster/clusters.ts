@@ -1,6 +1,6 @@
 /** The test clusters, and the scenarios that each of them runs. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
-import { GUARDED_ROW, type Row, rowsOf } from './install/deploy-switch/table.ts'
+import { GUARDED_ROW, type Installation, MANAGED, type Row, rowsOf } from './install/deploy-switch/table.ts'
 
 export interface TestCluster extends ClusterOptions {
   /** The images that it needs beside ours. With `none`, the nodes do not get ours. */
@@ -8,6 +8,8 @@ export interface TestCluster extends ClusterOptions {
   readonly scenarios: readonly string[]
   /** What the scenario `deploy-switch` runs. The nodes get the images of these rows. */
   readonly rows?: readonly Row[]
+  /** Further installations of upstream whose images the nodes get. */
+  readonly installations?: readonly Installation[]
 }
 
 /** The oldest Kubernetes that we test. kube-proxy's nftables mode is still alpha there. */
@@ -54,7 +56,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     proxy: 'nftables',
     images: 'none',
     scenarios: ['install-guards', 'install-guards-helm'],
-    rows: [GUARDED_ROW],
+    installations: [GUARDED_ROW],
   },
   {
     name: 'always-pull',
@@ -67,6 +69,13 @@ export const CLUSTERS: readonly TestCluster[] = [
   switchCluster('deploy-switch'),
   switchCluster('switch-charts'),
   switchCluster('switch-manifests'),
+  {
+    name: 'switch-git',
+    nodes: 2,
+    proxy: 'nftables',
+    scenarios: ['switch-in-git'],
+    installations: Object.values(MANAGED),
+  },
   { name: 'deploy-off', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy-node-off'] },
   { name: 'second-day', nodes: 1, proxy: 'nftables', scenarios: ['second-day'] },
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },

@@ -33,7 +33,7 @@ import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
 import { needsUpstream } from '../framework/upstream-files.ts'
 import { CLUSTERS, type TestCluster } from './clusters.ts'
-import { nameOf, ROWS, type Row } from './install/deploy-switch/table.ts'
+import { type Installation, nameOf, ROWS } from './install/deploy-switch/table.ts'
 
 /** Each earlier release takes a build of its own, so only these scenarios get their images. */
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
@@ -101,7 +101,7 @@ function candidates(): readonly TestCluster[] {
 }
 
 /** Returns the archives that the nodes import. */
-async function buildImages({ name, images, scenarios, rows = [] }: TestCluster): Promise<string[]> {
+async function buildImages({ name, images, scenarios, rows = [], installations = [] }: TestCluster): Promise<string[]> {
   console.log(`metallb: building the images for the cluster '${name}'`)
   if (scenarios.includes('release-package')) {
     await publishReleases(1)
@@ -109,19 +109,20 @@ async function buildImages({ name, images, scenarios, rows = [] }: TestCluster):
     return [await busyboxArchive()]
   }
   const archives = [await metallbArchive(scenarios.flatMap(scenario => RELEASES_OF[scenario] ?? []))]
+  const ofUpstream = await archivesOf([...rows, ...installations])
   if (images === 'none') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.
     if (!(await areImagesCurrent([OWN]))) throw new Error(`the cluster '${name}' needs a checkout without changes`)
-    return [await busyboxArchive(), ...(await archivesOf(rows))]
+    return [await busyboxArchive(), ...ofUpstream]
   }
   if (images === 'frr') archives.push(await frrArchive())
   if (images === 'upstream' && !needsUpstream().skip) archives.push(await upstreamArchive())
   if (scenarios.includes('registry')) await publishReleases(2)
-  return archives
+  return [...archives, ...ofUpstream]
 }
 
 /** Nothing is compiled for rows that will be skipped. */
-async function archivesOf(rows: readonly Row[]): Promise<string[]> {
+async function archivesOf(rows: readonly Installation[]): Promise<string[]> {
   if (rows.length === 0 || needsUpstream().skip) return []
   const versions = [...new Set(rows.map(({ version }) => version))]
   const archives = [await upstreamArchive(versions)]

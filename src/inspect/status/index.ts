@@ -15,4 +15,5 @@ export { type RouterRow, type RouterSessions, type SessionRow, sessionRows, sile
 export { readScaling } from './scaled-to-zero.ts'
 export type { ServiceRow } from './services.ts'
 export type { Part, Summary } from './summary.ts'
+export { adviceOnUnusedFrr } from './unused-frr.ts'
 export { usageText } from './usage-text.ts'

@@ -10,6 +10,7 @@ import { blockedChecks } from './firewall.ts'
 import type { Observed } from './observed.ts'
 import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
 import { PERMISSIONS_HINT } from './unread.ts'
+import { adviceOnUnusedFrr } from './unused-frr.ts'
 
 export interface Note {
   readonly code: string
@@ -28,6 +29,7 @@ export function notesOf(observed: Observed, services: readonly ServiceRow[]): No
     ...aboutNodeAgents(observed),
     ...aboutDataPlanes(observed),
     ...aboutScaling(observed, services),
+    ...aboutUnusedFrr(observed),
   ]
 }
 
@@ -115,4 +117,9 @@ function aboutScaling({ scaling }: Observed, services: readonly ServiceRow[]): N
       services: services.filter(({ id, problem }) => problem === NOT_ANNOUNCED && unknown.has(id)).map(({ id }) => id),
     },
   ].filter(note => note.services.length > 0)
+}
+
+function aboutUnusedFrr({ cluster: { pods, snapshot }, frrConfigurations }: Observed): Note[] {
+  const summary = adviceOnUnusedFrr({ pods, nodes: snapshot.nodes, peers: snapshot.peers, frrConfigurations })
+  return summary ? [{ code: 'frrUnused', summary, services: [] }] : []
 }

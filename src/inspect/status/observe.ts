@@ -6,6 +6,7 @@ import { readSolePods } from './forecast/index.ts'
 import type { Observed, Selection } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
 import { readScaling } from './scaled-to-zero.ts'
+import { readFrrConfigurations } from './unused-frr.ts'
 
 /** Large lists that `rowsOf` does not look at. */
 export const NOT_FOR_ROWS: readonly KindName[] = ['endpointSlices', 'configurationStates', 'dhcpLeases']
@@ -22,14 +23,24 @@ const NO_SERVICE = '-/-'
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
 export async function observe(live: LiveCluster, listing: Promise<Cluster>, selection?: Selection): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, answers, clues, scaling, solePods] = await Promise.all([
+  const [sessions, answers, clues, scaling, solePods, frrConfigurations] = await Promise.all([
     querySessions(live, cluster),
     queryMembers(live, cluster),
     evidenceAboutCluster(live, cluster),
     readScaling(live, cluster),
     readSolePods(live, cluster, selection),
+    readFrrConfigurations(live, cluster),
   ])
-  return { cluster: { ...cluster, ...health }, sessions, answers, clues, scaling, solePods, selection }
+  return {
+    cluster: { ...cluster, ...health },
+    sessions,
+    answers,
+    clues,
+    scaling,
+    solePods,
+    frrConfigurations,
+    selection,
+  }
 }
 
 /**

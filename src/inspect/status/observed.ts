@@ -1,5 +1,5 @@
 import type { PodResource } from '../../api/index.ts'
-import { type ObjectMeta, objectKey } from '../../core/kubernetes/object.ts'
+import { type KubeObject, type ObjectMeta, objectKey } from '../../core/kubernetes/object.ts'
 import type { LabelTest } from '../../core/kubernetes/selector-text.ts'
 import type { Evidence } from '../diagnose/index.ts'
 import type { Answers, Cluster } from '../source/index.ts'
@@ -37,6 +37,8 @@ export interface Observed {
   readonly scaling?: Scaling
   /** By the key of a Service whose ready Pods are all on one node: one of these Pods. */
   readonly solePods?: ReadonlyMap<string, PodResource>
+  /** Read only if frr-k8s runs without a BGPPeer. */
+  readonly frrConfigurations?: readonly KubeObject[]
   /** Events and logs of MetalLB's Pods that do not run, and events of pending Services. They name the causes. */
   readonly clues?: Evidence
   /** Limits the Services that are listed and judged. Pools and nodes still count all. */

@@ -14,7 +14,7 @@ import { shortList } from '../../core/text/words.ts'
 import type { Finding } from '../finding.ts'
 import { argsOf } from '../k3s.ts'
 import { ofType } from '../objects.ts'
-import type { Values } from '../values.ts'
+import type { Setting, Values } from '../values.ts'
 import type { ClusterState } from './observation.ts'
 
 /** The options that run in the node agent, by their names in the values. */
@@ -74,7 +74,7 @@ export function fitToDataPlane(evidence: Evidence, values: Values, installed?: V
   return { turnedOff, findings, dataPlane }
 }
 
-export const turnOffArgs = ({ turnedOff }: Fit): string[] => turnedOff.flatMap(path => ['--set', `${path}=false`])
+export const turnOffSettings = ({ turnedOff }: Fit): Setting[] => turnedOff.map(path => [path, false])
 
 /** Why each option cannot work. One node is enough, because its agent would report the problem for ever. */
 function obstaclesOf(dataPlane: DataPlane | undefined, { nodes }: Evidence): Map<Option, string> {

@@ -1,6 +1,6 @@
 /** Which images the Pods get, and how these reach the nodes. */
 import { type Finding, warning } from '../finding.ts'
-import { type DeployedImages, hasLocalTag, hostOf, referencesOf, UNKNOWN_TAG } from '../images.ts'
+import { type DeployedImages, hasLocalTag, hostOf, referencesOf, UNKNOWN_REGISTRY, UNKNOWN_TAG } from '../images.ts'
 import { belongsTo, containersOf, isReady, type Node, type Pod } from '../objects.ts'
 import type { Request } from '../request.ts'
 import { isWorkload } from '../running.ts'
@@ -17,10 +17,19 @@ export interface Delivery {
   readonly importNodes: readonly Node[]
 }
 
-export function chooseImages(situation: Situation, { source, options, product }: Request): Delivery {
+/** Those of this version in a registry, from which a tool can take the chart too. */
+export function publishedImages({ running }: Situation, { source, options, product }: Request): Delivery {
+  const registry = 'registry' in source ? source.registry : (options.registry ?? UNKNOWN_REGISTRY)
+  const images = { registry, tag: product.version }
+  return { method: 'pull', images, installed: running?.images, needsBuild: false, importNodes: [] }
+}
+
+export function chooseImages(situation: Situation, request: Request): Delivery {
+  const { source, options, product } = request
   const { release, running, state, localTag } = situation
   const installed = release?.images ?? running?.images
-  if (source.kind !== 'local') {
+  if (source.kind === 'none') return publishedImages(situation, request)
+  if ('registry' in source) {
     // A change of the values does not move an installation away from the user's mirror.
     const keepsInstalled = source.kind === 'release' && installed?.tag === product.version && installed.registry
     const images = keepsInstalled ? installed : { registry: source.registry, tag: product.version }
@@ -47,9 +56,13 @@ function hasImages({ metadata, status }: Node, pods: readonly Pod[], references:
   return states.some(state => state?.running) || references.every(reference => listed.includes(reference))
 }
 
-export function* checkRegistry({ trial }: Observation, delivery: Delivery, { options }: Request): Iterable<Finding> {
+export function* checkRegistry(
+  { situation, trial }: Observation,
+  delivery: Delivery,
+  { options }: Request,
+): Iterable<Finding> {
   const { registry } = delivery.images
-  if (registry === undefined) return
+  if (registry === undefined || situation.manager) return
   const workloads = trial.objects.filter(isWorkload)
   const lacksSecret =
     workloads.length > 0 && workloads.every(({ spec }) => !spec.template.spec.imagePullSecrets?.length)

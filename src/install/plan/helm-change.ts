@@ -4,19 +4,20 @@ import { type CommandLines, linesFor } from '../command-lines.ts'
 import { type Finding, warning } from '../finding.ts'
 import { imageArgs, pullSecretArgs } from '../images.ts'
 import type { Request } from '../request.ts'
-import { defaultArgs, noLayer2Args, type Values } from '../values.ts'
+import { type Defaults, defaultSettings, noLayer2Settings, type Setting, setArgs, type Values } from '../values.ts'
 import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { entriesOf, previewConfiguration } from './configuration.ts'
-import { type Fit, fitToDataPlane, turnOffArgs } from './data-plane.ts'
-import type { LeftAlone } from './left-alone.ts'
+import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
 import type { Installed, Observation, Situation } from './observation.ts'
-import { type Availability, availabilityOf, detectionArgs, needsSwitch, type Refusal } from './switch.ts'
+import { type Availability, availabilityOf, detectionSetting, needsSwitch, type Refusal } from './switch.ts'
 
 export interface HelmProposal {
   readonly way: 'helm'
   readonly verb: Verb
-  /** All but those of the images. */
+  /** What this command sets beside the user's values. */
+  readonly settings: readonly Setting[]
+  /** Those and the user's, but not those of the images. */
   readonly valueArgs: readonly string[]
   readonly values: Values
   readonly availability: Availability
@@ -27,34 +28,41 @@ const NEW_RELEASE = { highAvailability: true, bgpMode: 'native' }
 
 const targetOf = ({ place }: Situation) => `the Helm release ${place.release}`
 
-export function proposeHelm(situation: Situation, request: Request): HelmProposal | LeftAlone | Refusal {
-  const { state, running, release: installed, values: given, place } = situation
-  const { options } = request
-  const target = targetOf(situation)
+export function proposeHelm(situation: Situation, request: Request): HelmProposal | Refusal {
+  const { running, release: installed, place } = situation
   const isSwitch = installed !== undefined && installed.images === undefined
-  if (running && installed === undefined) return { way: 'left alone', reason: `Helm does not find ${target}` }
-  if (running && installed?.isSubchart)
-    return { way: 'left alone', reason: `MetalLB is a part of another chart in ${target}` }
-  if (isSwitch && !options.wantsSwitch) return needsSwitch(target, linesFor(request, place))
+  if (isSwitch && !request.options.wantsSwitch) return needsSwitch(targetOf(situation), linesFor(request, place))
 
   // A release that runs gets no node agent and no other BGP mode unless the user asks for it.
   const defaults =
     running && installed?.droppedRevision === undefined
       ? { highAvailability: false, bgpMode: running.bgpMode }
       : NEW_RELEASE
-  const values = { highAvailability: defaults.highAvailability, ...given }
-  const availability = availabilityOf(values, isSwitch)
-  const fit = fitToDataPlane(state, values, installed?.values)
+  const ownVerb = installed ? 'upgrade' : 'install'
+  return proposeValues(situation, request, { verb: isSwitch ? 'take over' : ownVerb, defaults })
+}
+
+/** The values for this cluster. Without `defaults`, those that the user has not given stay the chart's. */
+export function proposeValues(
+  { state, installedValues, values: given }: Situation,
+  { options }: Request,
+  { verb, defaults }: { readonly verb: Verb; readonly defaults: Defaults | undefined },
+): HelmProposal {
+  const values = { highAvailability: defaults?.highAvailability, ...given }
+  const availability = availabilityOf(values, verb === 'take over')
+  const fit = fitToDataPlane(state, values, installedValues)
+  const beforeTyped = [
+    ...(defaults ? defaultSettings(given, defaults, state.nodes.length) : []),
+    ...(availability.detection ? [detectionSetting(availability.detection)] : []),
+  ]
+  const afterTyped = [...noLayer2Settings(values), ...turnOffSettings(fit)]
   const valueArgs = [
-    ...defaultArgs(given, defaults, state.nodes.length),
-    ...(availability.detection ? detectionArgs(availability.detection) : []),
+    ...setArgs(beforeTyped),
     ...options.valueArgs,
-    ...noLayer2Args(values),
-    ...turnOffArgs(fit),
+    ...setArgs(afterTyped),
     ...(options.wantsPullSecret ? pullSecretArgs(values) : []),
   ]
-  const ownVerb = installed ? 'upgrade' : 'install'
-  return { way: 'helm', verb: isSwitch ? 'take over' : ownVerb, valueArgs, values, availability, fit }
+  return { way: 'helm', verb, settings: [...beforeTyped, ...afterTyped], valueArgs, values, availability, fit }
 }
 
 export function helmChange({ situation, trial }: Observation, request: Request, proposal: HelmProposal): Change {

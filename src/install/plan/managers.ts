@@ -1,24 +1,50 @@
 /** Recognizes the programs that own an installation, and would undo a change of this command. */
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { ofType } from '../objects.ts'
+import type { Product } from '../request.ts'
 import type { Running } from '../running.ts'
+import { obstacleIn } from './manifests.ts'
+import type { Installed, Manager, Tool } from './observation.ts'
 
-export interface Manager {
-  readonly name: string
-  /** Set if it does not take its settings from Git. */
-  readonly kind?: 'operator' | 'talos' | 'k0s'
-}
+const managedBy = (name: string, tool?: Tool, object?: KubeObject): Manager => ({
+  reason: `${name} manages MetalLB`,
+  tool,
+  object,
+})
 
 const INVENTORY = 'config.k8s.io/owning-inventory'
 
 /** By the labels, annotations and field managers that they leave on an object. The first match counts. */
-const MARKS: readonly (Manager & { pattern: RegExp })[] = [
-  { name: 'Argo CD', pattern: /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-.*controller$/ },
-  { name: 'Flux', pattern: /^(helm|kustomize)\.toolkit\.fluxcd\.io\/name$/ },
+const MARKS: readonly { name: string; tool?: Tool; pattern: RegExp }[] = [
+  {
+    name: 'Argo CD',
+    tool: 'Argo CD',
+    pattern: /^argocd\.argoproj\.io\/(tracking-id|instance)$|^argocd-.*controller$/,
+  },
+  { name: 'Flux', tool: 'Flux', pattern: /^helm\.toolkit\.fluxcd\.io\/name$/ },
+  { name: 'Flux', pattern: /^kustomize\.toolkit\.fluxcd\.io\/name$/ },
   { name: 'Fleet or the manifests folder of k3s', pattern: /^objectset\.rio\.cattle\.io\/hash$/ },
   { name: 'the manifests folder of k0s', pattern: /^k0s\.k0sproject\.io\/stack$/ },
-  { name: 'Talos', kind: 'talos', pattern: /^talos(-bootstrap-manifests-inventory)?$/ },
+  { name: 'Talos', tool: 'Talos', pattern: /^talos(-bootstrap-manifests-inventory)?$/ },
 ]
+
+interface ArgoSource {
+  chart?: string
+  helm?: { values?: string; valuesObject?: object }
+}
+
+export interface ArgoApplication extends KubeObject {
+  spec?: { source?: ArgoSource; sources?: ArgoSource[] }
+  status?: { sourceType?: string; sourceTypes?: string[] }
+}
+
+export const argoApplications: ResourceType<ArgoApplication> = {
+  group: 'argoproj.io',
+  version: 'v1alpha1',
+  kind: 'Application',
+  plural: 'applications',
+  namespaced: true,
+}
 
 const k3sCharts: ResourceType = {
   group: 'helm.cattle.io',
@@ -44,9 +70,10 @@ const k0sCharts: ResourceType<K0sChart> = {
 /** The kinds by which a distribution installs Helm releases. */
 export const CHART_KINDS: readonly ResourceType[] = [k3sCharts, k0sCharts]
 
-export function managerOf(running: Running, charts: readonly KubeObject[]): Manager | undefined {
+/** The program that has left its marks. `others` has the Applications and charts that were read. */
+export function managerOf(running: Running, others: readonly KubeObject[]): Manager | undefined {
   const { labels, annotations, managedFields = [], ownerReferences = [] } = running.main.metadata
-  if (ownerReferences.length > 0) return { name: 'an operator', kind: 'operator' }
+  if (ownerReferences.length > 0) return managedBy('an operator', 'operator')
   const inventory = annotations?.[INVENTORY]
   const marks = [
     ...Object.keys({ ...labels, ...annotations }),
@@ -54,19 +81,47 @@ export function managerOf(running: Running, charts: readonly KubeObject[]): Mana
     inventory ?? '',
   ]
   const known = MARKS.find(({ pattern }) => marks.some(mark => pattern.test(mark)))
-  if (known) return known
+  if (known?.tool === 'Argo CD') return managedBy(known.name, known.tool, applicationOf(running, others))
+  if (known) return managedBy(known.name, known.tool)
   // kpt and Config Sync keep such inventories too.
-  if (inventory) return { name: `the owner of the inventory ${inventory}` }
-  return managerOfRelease(running, charts)
+  if (inventory) return managedBy(`the owner of the inventory ${inventory}`)
+  return managerOfRelease(running, others)
+}
+
+/** Argo CD tracks an object by an annotation or a label. Outside its own namespace, an Application is NAMESPACE_NAME. */
+function applicationOf({ main }: Running, others: readonly KubeObject[]): KubeObject | undefined {
+  const { labels = {}, annotations = {} } = main.metadata
+  const tracked =
+    annotations['argocd.argoproj.io/tracking-id']?.split(':')[0] ??
+    labels['argocd.argoproj.io/instance'] ??
+    labels['app.kubernetes.io/instance']
+  return ofType(argoApplications, others).find(({ metadata: { namespace, name } }) =>
+    [name, `${namespace}_${name}`].includes(tracked ?? ''),
+  )
 }
 
 function managerOfRelease({ release, namespace }: Running, charts: readonly KubeObject[]): Manager | undefined {
   if (release === undefined) return undefined
-  if (ofType(k3sCharts, charts).some(({ metadata }) => metadata.name === release))
-    return { name: `the HelmChart ${release}` }
+  const helmChart = ofType(k3sCharts, charts).find(({ metadata }) => metadata.name === release)
+  if (helmChart) return managedBy(`the HelmChart ${release}`, 'k3s', helmChart)
   const chart = ofType(k0sCharts, charts).find(
     ({ metadata, spec, status }) =>
       spec?.namespace === namespace && (status?.releaseName || spec.releaseName || metadata.name) === release,
   )
-  return chart && { name: `k0s (Chart ${chart.metadata.name})`, kind: 'k0s' }
+  return chart && managedBy(`k0s (Chart ${chart.metadata.name})`, 'k0s')
+}
+
+/** Why this command may not change the installation. That is also so if the user's own files are its source. */
+export function whyLeftAlone(
+  product: Product,
+  running: Running,
+  { marked, release }: { readonly marked: Manager | undefined; readonly release: Installed | undefined },
+): Manager | undefined {
+  const target = `the Helm release ${running.release}`
+  if (release?.isSubchart)
+    return { reason: marked?.reason ?? `MetalLB is a part of another chart in ${target}`, tool: 'parent chart' }
+  if (marked) return marked
+  if (running.release !== undefined) return release ? undefined : { reason: `Helm does not find ${target}` }
+  const obstacle = obstacleIn(product, running)
+  return obstacle ? { reason: `MetalLB was installed from manifests of your own (${obstacle})` } : undefined
 }

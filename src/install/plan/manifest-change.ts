@@ -10,17 +10,23 @@ import { type DeployedImages, PULL_SECRET } from '../images.ts'
 import { kubectlNameOf, ofType, titleOf } from '../objects.ts'
 import type { Request } from '../request.ts'
 import { isComponent, isWorkload, podOf, type Running } from '../running.ts'
-import { type Values, withValue } from '../values.ts'
+import { type Values, withSettings } from '../values.ts'
 import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { previewConfiguration } from './configuration.ts'
-import { type Fit, fitToDataPlane } from './data-plane.ts'
-import type { LeftAlone } from './left-alone.ts'
-import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from './manifests.ts'
+import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
+import { isOwn, manifestsFor, outdatedObjects } from './manifests.ts'
 import type { ClusterState, Observation, Situation } from './observation.ts'
 import { shortagesOf } from './room.ts'
 import { lostSettings } from './settings.ts'
-import { type Availability, availabilityOf, DETECTION_FLAG, needsSwitch, type Refusal } from './switch.ts'
+import {
+  type Availability,
+  availabilityOf,
+  DETECTION_FLAG,
+  detectionSetting,
+  needsSwitch,
+  type Refusal,
+} from './switch.ts'
 import { undoSwitch, undoUpgrade } from './undo-manifests.ts'
 
 export interface ManifestProposal {
@@ -45,30 +51,32 @@ const SUPPORTED_VALUES = [
   'acceptLoss',
 ]
 
-export function proposeManifests(
+export function proposeManifests(situation: Situation, request: Request, images: DeployedImages) {
+  const isSwitch = !isOwn(situation.running!)
+  if (isSwitch && !request.options.wantsSwitch) return needsSwitch('from manifests', linesFor(request, situation.place))
+  return proposeObjects(situation, request, images, isSwitch)
+}
+
+/** Our manifests for this cluster, with the settings of its Pods. */
+export function proposeObjects(
   situation: Situation,
-  request: Request,
-  running: Running,
+  { product, options }: Request,
   images: DeployedImages,
-): ManifestProposal | LeftAlone | Refusal {
-  const { state, place, values: given } = situation
-  const { product, options } = request
-  const obstacle = obstacleIn(product, running)
-  if (obstacle) return { way: 'left alone', reason: `MetalLB was installed from manifests of your own (${obstacle})` }
-  const isSwitch = !isOwn(running)
-  if (isSwitch && !options.wantsSwitch) return needsSwitch('from manifests', linesFor(request, place))
+  isSwitch: boolean,
+): ManifestProposal | Refusal {
+  const { state, installedValues, values: given } = situation
+  const running = situation.running!
   const [unsupported] = unsupportedPaths(given)
   if (unsupported) return refuseValue(unsupported)
 
   const effective = withSettingsOfPods(given, running)
   const availability = availabilityOf(effective, isSwitch)
-  const fit = fitToDataPlane(state, effective, storedValues(running))
-  let values = availability.detection
-    ? withValue(given, `speaker.flags.${DETECTION_FLAG}`, availability.detection)
-    : given
-  for (const path of fit.turnedOff) values = withValue(values, path, false)
+  const fit = fitToDataPlane(state, effective, installedValues)
+  const detection = availability.detection ? [detectionSetting(availability.detection)] : []
+  const values = withSettings(given, [...detection, ...turnOffSettings(fit)])
   const additions = {
     values,
+    formerValues: isSwitch ? undefined : installedValues,
     pullSecret: options.wantsPullSecret ? PULL_SECRET : undefined,
     nodeCount: state.nodes.length,
   }
@@ -79,7 +87,7 @@ export function proposeManifests(
     way: 'manifests',
     verb: isSwitch ? 'take over' : 'upgrade',
     objectsWith: images => manifestsWith(images, withoutPriority),
-    outdated: outdatedObjects(product, running, values),
+    outdated: outdatedObjects(product, installedValues, values),
     values: effective,
     availability,
     fit,
@@ -125,7 +133,7 @@ export function manifestChange(observation: Observation, request: Request, propo
         dataPlane: fit.dataPlane,
       }),
       ...proposal.findings,
-      ...lostSettings(trial.live, objects, isSwitch),
+      ...lostSettings(observation, isSwitch),
       ...fit.findings,
       ...warningsOf(decision).map(warning),
       ...availability.findings,

@@ -16,6 +16,8 @@ interface Additions {
   readonly images: DeployedImages
   /** Those of the last run, and over them those of this one. */
   readonly values: Values
+  /** Those that the running manifests were made with. Undefined in a switch. */
+  readonly formerValues: Values | undefined
   readonly pullSecret: string | undefined
   readonly nodeCount: number
   /** The names of the workloads that get no CPU request and no PriorityClass from us. */
@@ -27,7 +29,7 @@ const OWNER = { label: 'app.kubernetes.io/managed-by', value: 'metallb-deploy' }
 /** On the speakers' DaemonSet: the values of high availability, as JSON. Flags are kept without a record. */
 const VALUES_ANNOTATION = 'deploy.metallb.io/values'
 /** Users edit its list of interfaces, so it is not replaced. */
-const EXCLUDED_INTERFACES = 'metallb-excludel2'
+export const EXCLUDED_INTERFACES = 'metallb-excludel2'
 
 export const isOwn = ({ main }: Running): boolean => main.metadata.labels?.[OWNER.label] === OWNER.value
 
@@ -35,38 +37,46 @@ export function storedValues({ main }: Running): Values {
   return JSON.parse(main.metadata.annotations?.[VALUES_ANNOTATION] ?? '{}')
 }
 
-/** What our manifests would lose or leave behind. */
-export function obstacleIn(product: Product, running: Running): string | undefined {
+/** Why our manifests would not replace the running workloads, but be installed beside them. */
+export function misfitOf(product: Product, running: Running): string | undefined {
   if (running.namespace !== NAMESPACE) return `the namespace is ${running.namespace}`
+  const workloads = product.manifests(running.bgpMode).filter(isWorkload)
+  const missing = workloads.find(ours => counterpartOf(ours, running) === undefined)
+  return missing && `there is no ${titleOf(missing)}`
+}
+
+/** That, or what our manifests would lose or leave behind. */
+export function obstacleIn(product: Product, running: Running): string | undefined {
+  const misfit = misfitOf(product, running)
+  if (misfit) return misfit
   const hasAgent = running.workloads.some(workload => isComponent(workload, AGENT))
   if (hasAgent && !storedValues(running).highAvailability) return 'they have the node agent'
   for (const ours of product.manifests(running.bgpMode).filter(isWorkload)) {
-    const name = titleOf(ours)
-    const live = counterpartOf(ours, running)
-    if (live === undefined) return `there is no ${name}`
     if (!IMAGES.includes(ours.metadata.name)) continue
+    const live = counterpartOf(ours, running)!
     const extra = partsOf(live).find(part => !partsOf(ours).includes(part))
-    if (extra) return `${name} has the ${extra}`
-    if (settingOf(podOf(live), 'health-probe-port')) return `${name} has --health-probe-port`
+    if (extra) return `${titleOf(ours)} has the ${extra}`
+    if (settingOf(podOf(live), 'health-probe-port')) return `${titleOf(ours)} has --health-probe-port`
   }
   return undefined
 }
 
 export function manifestsFor(product: Product, running: Running, additions: Additions): KubeObject[] {
-  const { values, nodeCount } = additions
-  const [formerExtras, extras] = [extrasFor(product, storedValues(running)), extrasFor(product, values)]
+  const { values, formerValues, nodeCount } = additions
+  const isSwitch = formerValues === undefined
+  const [formerExtras, extras] = [extrasFor(product, formerValues ?? {}), extrasFor(product, values)]
   const objects = [...product.manifests(running.bgpMode), ...extras.objects]
   const workloads = objects.filter(isWorkload)
   for (const ours of workloads) {
     const { name } = ours.metadata
     const live = counterpartOf(ours, running)
-    const cpu =
-      additions.withoutPriority.includes(name) || keepsPriority(live, running) ? undefined : cpuRequestOf(ours)
+    const getsNoPriority = additions.withoutPriority.includes(name) || (!isSwitch && keepsPriority(live, running))
+    const cpu = getsNoPriority ? undefined : cpuRequestOf(ours)
     // A new agent runs where the speakers do.
     keepPlacement(ours, live ?? running.main)
     if (live) keepSettings(ours, live)
     if (!isOurProgram(name)) continue
-    if (live) keepProgramSettings(ours, live, !isOwn(running))
+    if (live) keepProgramSettings(ours, live, isSwitch)
     ours.spec.template = withClassAndRequest(ours.spec.template, name, ownSettingsOf(live, running), cpu)
     addTo(ours, additions)
     const container = ours.spec.template.spec.containers.find(one => one.name === name)!
@@ -74,7 +84,7 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
     if (name === 'speaker' || name === 'controller') container.args = withFlags(container.args, values[name]?.flags)
   }
   const controller = workloads.find(workload => isComponent(workload, 'controller'))!
-  if (isOwn(running)) controller.spec.replicas = counterpartOf(controller, running)!.spec.replicas
+  if (!isSwitch) controller.spec.replicas = counterpartOf(controller, running)!.spec.replicas
   else if (nodeCount === 1) controller.spec.replicas = 1
   storeValues(workloads.find(workload => isComponent(workload, 'speaker'))!, values)
   const hasInterfaceList = partsOf(running.main).includes(`volume ${EXCLUDED_INTERFACES}`)
@@ -82,11 +92,20 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
 }
 
 /** What the last run has added for high availability, and these values turn off. */
-export function outdatedObjects(product: Product, running: Running, values: Values): KubeObject[] {
+export function outdatedObjects(product: Product, formerValues: Values, values: Values): KubeObject[] {
   const { objects: wanted } = extrasFor(product, values)
-  return extrasFor(product, storedValues(running)).objects.filter(
-    object => !wanted.some(one => isSameObject(object, one)),
-  )
+  return extrasFor(product, formerValues).objects.filter(object => !wanted.some(one => isSameObject(object, one)))
+}
+
+/** Removes the label and the annotation by which this command knows its own installation. */
+export function withoutOwnerMarks(objects: readonly KubeObject[]): KubeObject[] {
+  return objects.map(object => {
+    if (object.metadata.labels?.[OWNER.label] !== OWNER.value) return object
+    const { [OWNER.label]: _owner, ...labels } = object.metadata.labels
+    const { [VALUES_ANNOTATION]: _values, ...others } = object.metadata.annotations ?? {}
+    const annotations = Object.keys(others).length > 0 ? others : undefined
+    return { ...object, metadata: { ...object.metadata, labels, annotations } }
+  })
 }
 
 function storeValues({ metadata }: Workload, { highAvailability, keepConnections, avoidDeadNodes }: Values): void {
@@ -118,7 +137,7 @@ const cpuRequestOf = (ours: Workload) => (resourcesOf(ours) as { requests?: { cp
  * new agent goes without them if the speakers do.
  */
 function keepsPriority(live: Workload | undefined, running: Running): boolean {
-  const wereAddedBefore = isOwn(running) && !/^0\.[0-5]\./.test(running.images?.tag ?? '')
+  const wereAddedBefore = !/^0\.[0-5]\./.test(running.images?.tag ?? '')
   return wereAddedBefore && (live !== undefined || !running.main.spec.template.spec.priorityClassName)
 }
 

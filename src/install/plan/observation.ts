@@ -2,6 +2,7 @@
 import type { ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects } from '../../control/configure/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import type { Finding } from '../finding.ts'
 import type { DeployedImages } from '../images.ts'
 import type { Node, Pod, Workload } from '../objects.ts'
 import type { Place, Running } from '../running.ts'
@@ -18,8 +19,13 @@ export interface ClusterState {
   readonly addressPools: readonly KubeObject[]
   /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
   readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
-  /** A CNI's settings, the charts of k3s and k0s, and the quotas, limit ranges and revisions in MetalLB's namespace. */
+  /**
+   * A CNI's settings, Applications, the charts of k3s and k0s, and in MetalLB's namespace the quotas,
+   * limit ranges, revisions and the excluded interfaces.
+   */
   readonly others: readonly KubeObject[]
+  /** Absent unless the speakers use frr-k8s, and the user may list them. */
+  readonly frrConfigurations?: readonly KubeObject[]
 }
 
 /** What is there before the run. */
@@ -28,6 +34,12 @@ export interface Situation {
   readonly place: Place
   readonly running: Running | undefined
   readonly release: Installed | undefined
+  /** Set if this command may not change the installation. */
+  readonly manager: Manager | undefined
+  /** Those of Helm's release or of the last run. For a tool that keeps them in Git: what the Pods show of them. */
+  readonly installedValues: Values
+  /** Those of the command line. */
+  readonly typedValues: Values
   /** The installed values, and over them those of the command line. */
   readonly values: Values
   /** What the chart's Job would read. */
@@ -36,6 +48,18 @@ export interface Situation {
   readonly formerWebhooks: readonly string[]
   /** The tag of the local images. Undefined if there are none, or they must be built first. */
   readonly localTag: string | undefined
+}
+
+/** The tools whose files have a form of their own. `Flux` is its helm-controller. */
+export type Tool = 'Argo CD' | 'Flux' | 'k3s' | 'k0s' | 'Talos' | 'parent chart' | 'operator'
+
+/** What owns an installation, and would undo a change of this command. */
+export interface Manager {
+  /** Such as `Flux manages MetalLB`. */
+  readonly reason: string
+  readonly tool?: Tool
+  /** Its Application or HelmChart. */
+  readonly object?: KubeObject
 }
 
 /** The Helm release. */
@@ -64,6 +88,8 @@ export interface Trial {
   /** Present before a switch, and before advice for one. */
   readonly validation?: Validation
   readonly registryNeedsLogin?: boolean
+  /** Why there are no objects for the lines for Git. */
+  readonly failure?: Finding
 }
 
 /** The answer to a dry run of one Pod. */

@@ -1,20 +1,22 @@
 /** Decides what to do, and says why. It is a pure function of what was read. */
-import { InvalidValues, LossRefused } from '../../control/configure/index.ts'
-import type { Finding } from '../finding.ts'
+import { explainLoss, InvalidValues, LossRefused } from '../../control/configure/index.ts'
+import { error, type Finding, warning } from '../finding.ts'
 import type { Node } from '../objects.ts'
 import type { Request } from '../request.ts'
 import type { Place } from '../running.ts'
 import { checkPods } from './admission.ts'
 import type { Change } from './change.ts'
 import { checkCpuLimits, checkNodes, checkProbes, checkRollout } from './checks.ts'
+import { storedLosses } from './configuration.ts'
 import { checkRegistry, type Delivery, pullTestNodeFor } from './delivery.ts'
-import { helmChange } from './helm-change.ts'
-import { adviceText } from './left-alone.ts'
-import { manifestChange } from './manifest-change.ts'
+import type { GitProposal } from './git/proposal.ts'
+import { textForGit } from './git/text.ts'
+import { type HelmProposal, helmChange } from './helm-change.ts'
+import { type ManifestProposal, manifestChange } from './manifest-change.ts'
 import type { Observation } from './observation.ts'
 import { propose } from './proposal.ts'
 import { checkRoom } from './room.ts'
-import { checkValidation, type Refusal } from './switch.ts'
+import { checkUnusedFrr, checkValidation, type Refusal } from './switch.ts'
 
 export interface Plan {
   readonly place: Place
@@ -32,25 +34,61 @@ export interface Plan {
 
 export function makePlan(observation: Observation, request: Request): Plan | Refusal {
   const proposal = propose(observation.situation, request)
-  const planWith = (change?: Change) => planOf(observation, request, proposal.delivery, change)
-  try {
-    switch (proposal.way) {
-      case 'refusal':
-        return { way: 'refusal', message: proposal.message }
-      case 'left alone':
-        return { way: 'refusal', message: adviceText(observation, request, proposal) }
-      case 'images only':
-        return planWith()
-      case 'helm':
-        return planWith(helmChange(observation, request, proposal))
-      case 'manifests':
-        return planWith(manifestChange(observation, request, proposal))
+  const { delivery } = proposal
+  switch (proposal.way) {
+    case 'refusal':
+      return { way: 'refusal', message: proposal.message }
+    case 'left alone': {
+      const findings = findingsForGit(observation, request, proposal)
+      return {
+        way: 'refusal',
+        message: textForGit(observation, request, { ...proposal, images: delivery.images }, findings),
+      }
     }
+    case 'images only':
+      return planOf(observation, request, delivery, undefined)
+    default:
+      return planOfChange(observation, request, delivery, proposal)
+  }
+}
+
+function planOfChange(
+  observation: Observation,
+  request: Request,
+  delivery: Delivery,
+  proposal: HelmProposal | ManifestProposal,
+): Plan | Refusal {
+  try {
+    const change =
+      proposal.way === 'helm'
+        ? helmChange(observation, request, proposal)
+        : manifestChange(observation, request, proposal)
+    return planOf(observation, request, delivery, change)
   } catch (error) {
     if (error instanceof LossRefused || error instanceof InvalidValues)
       return { way: 'refusal', message: error.message }
     throw error
   }
+}
+
+/** Those of the plan that this command would have, if it could make the change itself. */
+function findingsForGit(observation: Observation, request: Request, proposal: GitProposal & { delivery: Delivery }) {
+  const { situation, trial } = observation
+  const { change, delivery } = proposal
+  const webhooks = situation.formerWebhooks.map(name =>
+    warning(`delete the ValidatingWebhookConfiguration ${name} with this change, or it refuses every pool`),
+  )
+  const plan = change && !trial.failure ? planOfChange(observation, request, delivery, change) : undefined
+  if (plan && 'findings' in plan) return [...plan.findings, ...webhooks]
+
+  const losses = storedLosses(situation, request.product, situation.running!)
+  return [
+    ...(trial.failure ? [trial.failure] : []),
+    ...(plan ? [error(plan.message)] : losses.map(loss => warning(`${explainLoss(loss)}.`))),
+    ...(change?.fit.findings ?? []),
+    ...(trial.validation ? [checkValidation(trial.validation)] : []),
+    ...webhooks,
+  ]
 }
 
 function planOf(observation: Observation, request: Request, delivery: Delivery, change: Change | undefined): Plan {
@@ -70,6 +108,7 @@ function planOf(observation: Observation, request: Request, delivery: Delivery, 
       ...checkCpuLimits(objects),
       ...checkProbes(objects, state.workloads),
       ...(change?.findings ?? []),
+      ...(change?.verb === 'take over' ? checkUnusedFrr(situation) : []),
       ...checkRegistry(observation, delivery, request),
       ...(trial.validation ? [checkValidation(trial.validation)] : []),
     ],

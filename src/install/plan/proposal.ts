@@ -1,9 +1,9 @@
 /** What this run would do. The API server is asked about it, and the plan then judges the answers. */
+import { NO_IMAGES } from '../images.ts'
 import type { Request } from '../request.ts'
-import { chooseImages, type Delivery } from './delivery.ts'
+import { chooseImages, type Delivery, publishedImages } from './delivery.ts'
+import { type GitProposal, proposeForGit } from './git/proposal.ts'
 import { type HelmProposal, proposeHelm } from './helm-change.ts'
-import type { LeftAlone } from './left-alone.ts'
-import { managerOf } from './managers.ts'
 import { type ManifestProposal, proposeManifests } from './manifest-change.ts'
 import type { Situation } from './observation.ts'
 import type { Refusal } from './switch.ts'
@@ -11,26 +11,29 @@ import type { Refusal } from './switch.ts'
 export type Proposal = { readonly delivery: Delivery } & (
   | HelmProposal
   | ManifestProposal
-  | LeftAlone
+  | GitProposal
   | Refusal
   | { readonly way: 'images only' }
 )
 
 export function propose(situation: Situation, request: Request): Proposal {
+  if (situation.manager) {
+    const delivery = publishedImages(situation, request)
+    return { delivery, ...proposeForGit(situation, request, situation.manager, delivery.images) }
+  }
   const delivery = chooseImages(situation, request)
   return { delivery, ...chooseWay(situation, request, delivery) }
 }
 
 function chooseWay(situation: Situation, request: Request, delivery: Delivery) {
-  const { running, state } = situation
-  const { options } = request
+  const { running } = situation
+  const { options, source } = request
+  if (source.kind === 'none') return { way: 'refusal', message: NO_IMAGES } as const
   if (options.wantsPullSecret && delivery.images.registry === undefined)
     return { way: 'refusal', message: '--pull-secret needs --registry' } as const
   if (options.isImagesOnly) return { way: 'images only' } as const
   if (running === undefined && options.wantsSwitch)
     return { way: 'refusal', message: '--switch finds no MetalLB in this cluster' } as const
-  const manager = running && managerOf(running, state.others)
-  if (manager) return { way: 'left alone', reason: `${manager.name} manages MetalLB`, kind: manager.kind } as const
-  if (running && running.release === undefined) return proposeManifests(situation, request, running, delivery.images)
+  if (running && running.release === undefined) return proposeManifests(situation, request, delivery.images)
   return proposeHelm(situation, request)
 }

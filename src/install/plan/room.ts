@@ -54,11 +54,11 @@ export function checkRoom({ situation, trial }: Observation): Finding[] {
 }
 
 /**
- * Helm replaces the Pods of all workloads at once. A controller that waits for room then takes that of an old speaker,
- * and the new speaker preempts another Pod. So such an update needs room for one more controller.
+ * Helm and other tools replace the Pods of all workloads at once. A controller that waits for room then takes that of an
+ * old speaker, and the new speaker preempts another Pod. So such an update needs room for one more controller.
  */
-function shortagesInUpdate({ state, running }: Situation, demands: readonly Demand[]): string[] {
-  if (running?.release === undefined) return []
+function shortagesInUpdate({ state, running, manager }: Situation, demands: readonly Demand[]): string[] {
+  if (running === undefined || (running.release === undefined && manager === undefined)) return []
   const replaced = demands.filter(({ workload, pod }) => {
     const live = running.workloads.find(one => isSameObject(one, workload))
     return live && changesPods(live, workload) && requestOf(pod, 'cpu') > 0

@@ -6,6 +6,7 @@ import { isFields } from '../../core/collections/fields.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type Finding, warning } from '../finding.ts'
 import { isSameObject, titleOf, type Workload } from '../objects.ts'
+import type { Observation } from './observation.ts'
 
 /** CRDs and Roles belong to the release as a whole, and a Secret is never read. */
 export const hasSettings = ({ kind = '' }: KubeObject): boolean =>
@@ -56,7 +57,10 @@ export function isUpstreamValue(workload: KubeObject, path: string, value: unkno
   return isAnyOf(UPSTREAM_VALUES, `${titleOf(workload)}: spec.template.spec.${path}=${value}`)
 }
 
-export function lostSettings(live: readonly KubeObject[], result: readonly KubeObject[], isSwitch: boolean): Finding[] {
+export function lostSettings({ situation, trial }: Observation, isSwitch: boolean): Finding[] {
+  const { live, objects: result } = trial
+  // A tool applies the user's patches too, which this command cannot see.
+  const condition = situation.manager ? ', unless your own patches set them' : ''
   const expected = isSwitch ? [...DECIDED_HERE, ...UPSTREAM_VALUES] : DECIDED_HERE
   return live.flatMap(before => {
     const after = result.find(object => isSameObject(object, before))
@@ -66,7 +70,9 @@ export function lostSettings(live: readonly KubeObject[], result: readonly KubeO
       .filter(setting => !remaining.has(textOf(setting)))
       .filter(setting => !isAnyOf(expected, `${titleOf(before)}: ${textOf(setting)}`))
     if (lost.length === 0) return []
-    return [warning([`${titleOf(before)} loses these settings:`, ...new Set(lost.map(shownTextOf))].join('\n  '))]
+    return [
+      warning([`${titleOf(before)} loses these settings${condition}:`, ...new Set(lost.map(shownTextOf))].join('\n  ')),
+    ]
   })
 }
 

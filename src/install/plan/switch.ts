@@ -1,16 +1,20 @@
 /** What a switch from another installation has in common for Helm and for manifests. */
+import { bgpPeers } from '../../api/index.ts'
+import { adviceOnUnusedFrr } from '../../inspect/status/index.ts'
 import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { CommandLines } from '../command-lines.ts'
 import { error, type Finding, note } from '../finding.ts'
-import type { Values } from '../values.ts'
-import type { Validation } from './observation.ts'
+import { ofType } from '../objects.ts'
+import { type Setting, setArgs, type Values } from '../values.ts'
+import type { Situation, Validation } from './observation.ts'
 
 export const DETECTION_FLAG = 'failure-detection-time'
 const FAST = `${DEFAULT_DETECTION_MS}ms`
 /** Without high availability, our faster default would break connections in pauses that upstream waits out. */
 const SLOW = `${TOLERANT_DETECTION_MS / 1000}s`
 
-export const detectionArgs = (time: string): string[] => ['--set', `speaker.flags.${DETECTION_FLAG}=${time}`]
+export const detectionSetting = (time: string): Setting => [`speaker.flags.${DETECTION_FLAG}`, time]
+const detectionArgs = (time: string) => setArgs([detectionSetting(time)])
 
 export interface Availability {
   /** The detection time, if the switch sets one. */
@@ -52,4 +56,15 @@ export function checkValidation({ isValid, output }: Validation): Finding {
   return isValid
     ? note(`the configuration in the cluster was checked:\n${output}`)
     : error(`the configuration in the cluster must be valid before the switch:\n${output}`)
+}
+
+/** The switch keeps the BGP mode, so that it changes one thing at a time. */
+export function checkUnusedFrr({ state, place, jobObjects }: Situation): Finding[] {
+  const advice = adviceOnUnusedFrr({
+    pods: state.pods.filter(({ metadata }) => metadata.namespace === place.namespace),
+    nodes: state.nodes,
+    peers: ofType(bgpPeers, jobObjects.configuration),
+    frrConfigurations: state.frrConfigurations,
+  })
+  return advice ? [note(`${advice} after the switch`)] : []
 }

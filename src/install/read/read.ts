@@ -3,6 +3,7 @@ import { parse } from 'yaml'
 import {
   addressPools,
   type ConfigMapResource,
+  frrConfigurations,
   ipAddressPools,
   type ServiceResource,
   validatingWebhookConfigurations,
@@ -11,23 +12,29 @@ import { type ClusterObjects, readObjects } from '../../control/configure/index.
 import { POD_POLICIES } from '../../control/operator/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { formerWebhooks } from '../../inspect/source/index.ts'
-import type { ClusterPrograms } from '../../ports/index.ts'
+import { type ClusterPrograms, Interrupted } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
 import { linesFor } from '../command-lines.ts'
 import { architecturesOf, type Pod, type Workload } from '../objects.ts'
 import {
+  argoApplications,
   CHART_KINDS,
   CILIUM_CONFIG,
   type ClusterState,
   calicoPodIn,
   ciliumPodIn,
   controllerRevisions,
+  EXCLUDED_INTERFACES,
   felixConfigurations,
+  type Installed,
+  type Manager,
   managerOf,
   type Observation,
   propose,
   type Situation,
   storedValues,
+  valuesOfPods,
+  whyLeftAlone,
 } from '../plan/index.ts'
 import type { Host, Request } from '../request.ts'
 import { findRunning, placeOf, type Running } from '../running.ts'
@@ -36,6 +43,16 @@ import { installedRelease } from './release.ts'
 import { tryOut } from './trial.ts'
 
 const NO_OBJECTS: ClusterObjects = { configuration: [], nodes: [], namespaces: [], services: [], endpointSlices: [] }
+/** What --images-only does not need. */
+const NOT_READ = {
+  release: undefined,
+  manager: undefined,
+  installedValues: {},
+  typedValues: {},
+  values: {},
+  jobObjects: NO_OBJECTS,
+  formerWebhooks: [],
+}
 
 export async function readCluster(host: Host, request: Request): Promise<Observation> {
   const situation = await readSituation(host, request)
@@ -49,30 +66,55 @@ async function readSituation({ programs, images }: Host, request: Request): Prom
   const running = findRunning(state.workloads)
   const place = placeOf(running)
   const common = { place, running, localTag: await images?.tagFor(architectures) }
-  if (request.options.isImagesOnly)
-    return { ...common, state, release: undefined, values: {}, jobObjects: NO_OBJECTS, formerWebhooks: [] }
+  if (request.options.isImagesOnly) return { ...common, ...NOT_READ, state }
 
   const cluster = new Cluster(programs, place)
-  const [others, jobObjects, webhooks] = await Promise.all([
+  const [others, frr, jobObjects, webhooks] = await Promise.all([
     readOthers(cluster, state.pods, running),
+    running?.bgpMode === 'frr-k8s' ? cluster.list(frrConfigurations).catch(ignoreFailure) : undefined,
     readObjects(cluster, place.namespace),
     cluster.list(validatingWebhookConfigurations),
   ])
-  const isManaged = running !== undefined && managerOf(running, others) !== undefined
-  const usesHelm = !isManaged && (running === undefined || running.release !== undefined)
-  if (usesHelm) await programs.requireHelm()
-  const release = usesHelm
-    ? await installedRelease(cluster, linesFor(request, place), request.product.version)
-    : undefined
-  const installedValues = release?.values ?? (running ? storedValues(running) : {})
+  const marked = running && managerOf(running, others)
+  const release = await readRelease(programs, request, running, marked)
+  const manager = running && whyLeftAlone(request.product, running, { marked, release })
+  const installedValues = installedValuesOf(running, release, manager)
+  const { valueArgs } = request.options
   return {
     ...common,
-    state: { ...state, others },
+    state: { ...state, others, frrConfigurations: frr },
     release,
-    values: isManaged ? {} : await mergeValues(programs, installedValues, request.options.valueArgs),
+    manager,
+    installedValues,
+    typedValues: manager ? await mergeValues(programs, {}, valueArgs) : {},
+    values: await mergeValues(programs, installedValues, valueArgs),
     jobObjects,
     formerWebhooks: formerWebhooks(webhooks, place.namespace),
   }
+}
+
+async function readRelease(programs: ClusterPrograms, request: Request, running?: Running, marked?: Manager) {
+  // These two keep no release. One that Helm has left before they took over has outdated values.
+  const isOnlyRendered = marked?.tool === 'Argo CD' || marked?.tool === 'Talos'
+  if (isOnlyRendered || (running && running.release === undefined)) return undefined
+  const place = placeOf(running)
+  const read = async () => {
+    await programs.requireHelm()
+    return installedRelease(new Cluster(programs, place), linesFor(request, place), request.product.version)
+  }
+  // The lines for a tool can do with what the Pods show, such as while that tool holds the release's lock.
+  return marked ? read().catch(ignoreFailure) : read()
+}
+
+function installedValuesOf(running?: Running, release?: Installed, manager?: Manager): Values {
+  if (release && !release.isSubchart) return release.values
+  if (running === undefined) return {}
+  return manager ? valuesOfPods(running) : storedValues(running)
+}
+
+function ignoreFailure(error: Error): undefined {
+  if (error instanceof Interrupted) throw error
+  return undefined
 }
 
 async function readState(cluster: Cluster): Promise<ClusterState> {
@@ -111,7 +153,10 @@ async function readOthers(cluster: Cluster, pods: readonly Pod[], running?: Runn
   else if (running)
     lists.push(
       ...[...POD_POLICIES, controllerRevisions].map(type => cluster.list(type, { namespace: cluster.namespace })),
+      configMapsNamed(cluster, cluster.namespace, EXCLUDED_INTERFACES),
     )
+  if (running && managerOf(running, [])?.tool === 'Argo CD')
+    lists.push(cluster.list(argoApplications).catch(error => ignoreFailure(error) ?? []))
   return (await Promise.all(lists)).flat()
 }
 

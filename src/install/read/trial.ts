@@ -3,8 +3,10 @@ import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { Interrupted } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
+import { error, type Finding, warning } from '../finding.ts'
 import { type DeployedImages, hostOf, imageArgs } from '../images.ts'
-import { type Pod, titleOf, type Workload } from '../objects.ts'
+import { isSameObject, type Pod, titleOf, type Workload } from '../objects.ts'
+import { lacksPermission } from '../permissions.ts'
 import {
   type Delivery,
   hasSettings,
@@ -25,7 +27,11 @@ export async function tryOut(host: Host, request: Request, situation: Situation,
   const { delivery } = proposal
   const validate = () => validateLive(cluster, situation.running!.bgpMode)
   if (proposal.way === 'refusal') return NOTHING
-  if (proposal.way === 'left alone') return { ...NOTHING, validation: await validate() }
+  if (proposal.way === 'left alone') {
+    const { objects, live, failure } = { ...NOTHING, ...(await tryForGit(host, situation, proposal)) }
+    const pods = await tryPods(cluster, objects, delivery, request.options.importImage)
+    return { objects, live, pods, failure, validation: await validate() }
+  }
 
   const { registry } = delivery.images
   const login = delivery.method === 'push' ? await host.registries.checkLogin(registry!) : undefined
@@ -49,14 +55,54 @@ export async function tryOut(host: Host, request: Request, situation: Situation,
   }
 }
 
+/** The user gets the lines also if they cannot be tried. */
+async function tryForGit(host: Host, situation: Situation, { change, delivery }: Proposal & { way: 'left alone' }) {
+  if (change === undefined) return {}
+  const failureOf = (finding: (message: string) => Finding, text: string) => (cause: Error) => {
+    if (cause instanceof Interrupted) throw cause
+    return { failure: finding(`${text}: ${cause.message}`) }
+  }
+  const notKnown = failureOf(warning, 'it is not known whether the new Pods can run')
+  const refused = (cause: Error) =>
+    lacksPermission(cause.message) ? notKnown(cause) : failureOf(error, 'a dry run of these lines has failed')(cause)
+  if (change.way === 'manifests')
+    return tryReplacing(
+      new Cluster(host.programs, situation.place),
+      situation,
+      change.objectsWith(delivery.images),
+    ).catch(refused)
+
+  const render = async () => {
+    const objects = await renderChart(host, situation, change.valueArgs, delivery.images)
+    // If the entries are only in Git, the Job of this trial would take them for deleted.
+    const { addresses, configuration } = situation.values
+    const knowsEntries = situation.release?.isSubchart === false || addresses || configuration
+    return { objects: knowsEntries ? objects : objects.filter(({ kind }) => kind !== 'Job') }
+  }
+  return host.programs.requireHelm().then(() => render().catch(refused), notKnown)
+}
+
+/** A tool removes what its files no longer have, whoever has written it. Its own marks on the workloads stay. */
+async function tryReplacing(cluster: Cluster, { running }: Situation, manifests: readonly KubeObject[]) {
+  const live = running!.workloads.filter(workload => manifests.some(object => isSameObject(object, workload)))
+  const existing = manifests.filter(object => live.some(workload => isSameObject(object, workload)))
+  const replaced = await cluster.withObjects(['replace', '--dry-run=server'], existing)
+  return {
+    objects: manifests.map(object => replaced.find(one => isSameObject(one, object)) ?? object),
+    live: live.map(({ kind, metadata, spec }) => ({ kind, metadata: { name: metadata.name }, spec })),
+  }
+}
+
 /** The chart sees the cluster, as it does in the upgrade. Rejects if it refuses a value. */
 async function renderChart(
   { programs }: Host,
-  { place, release }: Situation,
+  { place, release, manager, installedValues }: Situation,
   valueArgs: readonly string[],
   images: DeployedImages,
 ): Promise<KubeObject[]> {
-  const flags = ['--dry-run=server', `--is-upgrade=${release !== undefined}`, '--values', '-']
+  // Helm refuses to install over a tool's objects. And in an upgrade, the chart would miss those of a parent chart.
+  const isUpgrade = release ? !release.isSubchart : manager !== undefined
+  const flags = ['--dry-run=server', `--is-upgrade=${isUpgrade}`, '--values', '-']
   const args = [
     'template',
     place.release,
@@ -65,7 +111,7 @@ async function renderChart(
     ...valueArgs,
     ...imageArgs(images),
   ]
-  const text = await new Cluster(programs, place).helm(args, { input: JSON.stringify(release?.values ?? {}) })
+  const text = await new Cluster(programs, place).helm(args, { input: JSON.stringify(installedValues) })
   return parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
 }
 

@@ -7,7 +7,8 @@ import { before, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { configMaps, nodes, pods, podsOf } from '../../../src/api/index.ts'
 import type { Node } from '../../../src/install/objects.ts'
-import { type Evidence, fitToDataPlane, turnOffArgs } from '../../../src/install/plan/data-plane.ts'
+import { type Evidence, fitToDataPlane, turnOffSettings } from '../../../src/install/plan/data-plane.ts'
+import { setArgs } from '../../../src/install/values.ts'
 import { must, SERVICE_RANGE } from '../../../src/lab/index.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { PROMETHEUS_ACCOUNT, Prometheus } from '../../framework/deploy/prometheus.ts'
@@ -74,7 +75,7 @@ async function upgradeToFit(evidence: Partial<Evidence> = {}, installed = { high
     others: await kube.list(configMaps),
     ...evidence,
   }
-  const args = turnOffArgs(fitToDataPlane(state, { highAvailability: true }, installed))
+  const args = setArgs(turnOffSettings(fitToDataPlane(state, { highAvailability: true }, installed)))
   await helm('--set=highAvailability=true', ...args)
 }
 

@@ -29,7 +29,7 @@ import {
   type Facts,
 } from '../../../src/install/plan/checks.ts'
 import { releaseAt } from '../../../src/install/read/release.ts'
-import { defaultArgs, noLayer2Args, type Values } from '../../../src/install/values.ts'
+import { defaultSettings, noLayer2Settings, type Values } from '../../../src/install/values.ts'
 import type { RunOptions } from '../../../src/ports/index.ts'
 import { fakeHost } from '../../../src/testing/install/host.ts'
 import { object, peer, pool, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
@@ -234,11 +234,8 @@ test('a run fails if the Job has not applied the typed addresses', async () => {
 test('a null that removes the default advertisement is stored as false', () => {
   const configuration = { l2Advertisements: { default: null } }
   const addresses = ['192.0.2.0/24']
-  assert.deepEqual(noLayer2Args({ addresses, configuration }), [
-    '--set',
-    'configuration.l2Advertisements.default=false',
-  ])
-  assert.deepEqual([...noLayer2Args({ addresses }), ...noLayer2Args({ configuration })], [])
+  assert.deepEqual(noLayer2Settings({ addresses, configuration }), [['configuration.l2Advertisements.default', false]])
+  assert.deepEqual([...noLayer2Settings({ addresses }), ...noLayer2Settings({ configuration })], [])
 })
 
 test('a missing permission is named in one sentence', () => {
@@ -279,7 +276,7 @@ test('a release stays its own without its values, but not with other images or a
 
 test("its own values do not replace the user's", () => {
   assert.deepEqual(
-    defaultArgs(
+    defaultSettings(
       { highAvailability: false, frrk8s: { enabled: true }, controller: { replicas: 2 } },
       { highAvailability: true, bgpMode: 'native' },
       1,

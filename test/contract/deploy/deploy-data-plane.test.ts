@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
-import { type Evidence, fitToDataPlane, turnOffArgs } from '../../../src/install/plan/data-plane.ts'
+import { type Evidence, fitToDataPlane, turnOffSettings } from '../../../src/install/plan/data-plane.ts'
 import type { Values } from '../../../src/install/values.ts'
+import { setArgs } from '../../../src/install/values.ts'
 
 interface Scene extends Partial<Evidence> {
   readonly objects?: readonly (KubeObject & { data?: object; spec?: object })[]
@@ -50,7 +51,7 @@ function fit(
 ) {
   const all = { nodes: [node('node1')], pods: [], others: objects, ...evidence }
   const result = fitToDataPlane(all, { highAvailability: true, ...values }, installed)
-  const [args, { findings }] = [turnOffArgs(result), result]
+  const [args, { findings }] = [setArgs(turnOffSettings(result)), result]
   return { args, text: findings.map(({ severity, message }) => `${severity}: ${message}`).join('\n') }
 }
 

@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
 import { productOf } from '../../../src/apps/cli/install/product.ts'
-import { adviceFor } from '../../../src/install/plan/advice.ts'
+import { adviceFor } from '../../../src/install/plan/git/only-images.ts'
 import { managerOf } from '../../../src/install/plan/managers.ts'
 import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from '../../../src/install/plan/manifests.ts'
 import { availabilityOf } from '../../../src/install/plan/switch.ts'
 import { isSubchart } from '../../../src/install/read/release.ts'
 import { findRunning, isWorkload, type Running } from '../../../src/install/running.ts'
-import { defaultArgs } from '../../../src/install/values.ts'
+import { defaultSettings, setArgs } from '../../../src/install/values.ts'
 import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 
 const WORKLOADS = ['controller', 'speaker', 'return-path']
@@ -22,6 +22,11 @@ const ADDITIONS = {
   withoutPriority: [],
 }
 
+function objectsFor(running: Running, additions: Omit<Parameters<typeof manifestsFor>[2], 'formerValues'>) {
+  const formerValues = isOwn(running) ? storedValues(running) : undefined
+  return manifestsFor(product, running, { ...additions, formerValues })
+}
+
 function upstream(...file: Parameters<typeof readUpstream>): Running {
   const documents = readUpstream(...file).split(/^---$/m)
   return findRunning(documents.filter(text => /^kind: (Deployment|DaemonSet)/m.test(text)).map(text => parse(text)))!
@@ -31,7 +36,7 @@ describe("upstream's installations", needsUpstream(), () => {
   test('a Helm release keeps its BGP mode', () => {
     const argsFor = (version: string, values = {}) => {
       const { bgpMode } = upstream('chart-rendered.yaml', version)
-      return defaultArgs(values, { highAvailability: false, bgpMode }, 3).join(' ')
+      return setArgs(defaultSettings(values, { highAvailability: false, bgpMode }, 3)).join(' ')
     }
     assert.match(argsFor('0.14.9'), /highAvailability=false .*frrk8s.enabled=false .*speaker.frr.enabled=true$/)
     assert.match(argsFor('0.16.2'), /frrk8s.enabled=true$/)
@@ -51,14 +56,14 @@ describe("upstream's installations", needsUpstream(), () => {
     const own = { env: [{ name: 'METALLB_ML_BIND_PORT', value: '7000' }], resources: { limits: { memory: '1Gi' } } }
     pod.nodeSelector = { edge: 'true' }
     Object.assign(pod.containers[0]!, own).args!.push('--lb-class=lan')
-    const objects = manifestsFor(product, running, ADDITIONS)
+    const objects = objectsFor(running, ADDITIONS)
     assert.ok(!objects.some(({ metadata }) => metadata.name === 'metallb-excludel2'))
     const switched = findRunning(objects.filter(isWorkload))!
     const { spec } = switched.main.spec.template
     assert.deepEqual(spec.containers[0]!.args, ['--port=9120', '--log-level=info', '--lb-class=lan'])
     assert.partialDeepStrictEqual(spec, { nodeSelector: { edge: 'true' }, containers: [own] })
     assert.deepEqual([isOwn(running), isOwn(switched), switched.images], [false, true, ADDITIONS.images])
-    const later = manifestsFor(product, switched, {
+    const later = objectsFor(switched, {
       ...ADDITIONS,
       images: { ...ADDITIONS.images, tag: '2-deploy.abc' },
     })
@@ -79,7 +84,7 @@ describe("upstream's installations", needsUpstream(), () => {
     Object.assign(template.spec, pod)
     Object.assign(template.spec.containers[0]!, container)
     template.metadata.annotations!.team = 'network'
-    const runWith = (former: Running) => findRunning(manifestsFor(product, former, ADDITIONS).filter(isWorkload))!
+    const runWith = (former: Running) => findRunning(objectsFor(former, ADDITIONS).filter(isWorkload))!
     const switched = runWith(running)
     for (const { main } of [switched, runWith(switched)])
       assert.partialDeepStrictEqual(main.spec.template, {
@@ -89,9 +94,9 @@ describe("upstream's installations", needsUpstream(), () => {
   })
 
   test('the controllers of 0.6.0 get the class that preempts nobody', () => {
-    const running = findRunning(manifestsFor(product, upstream('metallb-native.yaml'), ADDITIONS).filter(isWorkload))!
+    const running = findRunning(objectsFor(upstream('metallb-native.yaml'), ADDITIONS).filter(isWorkload))!
     running.workloads[0]!.spec.template.spec.priorityClassName = 'metallb-system-speaker'
-    const [controller] = manifestsFor(product, running, ADDITIONS).filter(isWorkload)
+    const [controller] = objectsFor(running, ADDITIONS).filter(isWorkload)
     assert.equal(controller!.spec.template.spec.priorityClassName, 'metallb-system-controller')
   })
 
@@ -99,7 +104,7 @@ describe("upstream's installations", needsUpstream(), () => {
     test(`manifests keep ${mode} mode, and no placeholder image remains`, () => {
       const running = upstream(`metallb-${mode}.yaml`)
       assert.equal(obstacleIn(product, running), undefined)
-      const workloads = manifestsFor(product, running, ADDITIONS).filter(isWorkload)
+      const workloads = objectsFor(running, ADDITIONS).filter(isWorkload)
       assert.equal(findRunning(workloads)!.bgpMode, mode)
       assert.doesNotMatch(JSON.stringify(workloads), /metallb-ts\//)
     })
@@ -117,7 +122,7 @@ describe("upstream's installations", needsUpstream(), () => {
     const limited = { limits: { cpu: '10m' } }
     Object.assign(running.main.spec.template.spec.containers[0]!, { resources: limited })
     const settingsWith = (withoutPriority: string[]) =>
-      manifestsFor(product, running, { ...ADDITIONS, values: { highAvailability: true }, withoutPriority })
+      objectsFor(running, { ...ADDITIONS, values: { highAvailability: true }, withoutPriority })
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     const [className, request] = ['metallb-system-speaker', { requests: { cpu: '25m' } }]
@@ -140,8 +145,8 @@ describe("upstream's installations", needsUpstream(), () => {
         images: { ...ADDITIONS.images, tag },
         withoutPriority: removesThem ? WORKLOADS : [],
       }
-      const running = findRunning(manifestsFor(product, upstream('metallb-native.yaml'), first).filter(isWorkload))!
-      return manifestsFor(product, running, { ...ADDITIONS, values: { highAvailability: true } })
+      const running = findRunning(objectsFor(upstream('metallb-native.yaml'), first).filter(isWorkload))!
+      return objectsFor(running, { ...ADDITIONS, values: { highAvailability: true } })
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     }
@@ -156,7 +161,7 @@ describe("upstream's installations", needsUpstream(), () => {
 
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {
     const runWith = (running: Running, values: object) =>
-      findRunning(manifestsFor(product, running, { ...ADDITIONS, values }).filter(isWorkload))!
+      findRunning(objectsFor(running, { ...ADDITIONS, values }).filter(isWorkload))!
     const argsOf = ({ workloads }: Running) =>
       JSON.stringify(workloads)
         .match(/"--[^"]*/g)!
@@ -180,7 +185,7 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.doesNotMatch(argsOf(withoutKeeping), /keep-connections/)
     const off = { highAvailability: false }
     assert.equal(argsOf(runWith(available, off)), argsOf(switched).replace('=4s', '=400ms'))
-    assert.ok(outdatedObjects(product, available, off).some(({ kind }) => kind === 'DaemonSet'))
+    assert.ok(outdatedObjects(product, storedValues(available), off).some(({ kind }) => kind === 'DaemonSet'))
   })
 
   test('other managers are recognized', () => {
@@ -195,7 +200,7 @@ describe("upstream's installations", needsUpstream(), () => {
     ]
     const managerWith = (fields: object, release = 'lb') => {
       const main = { ...running.main, metadata: { name: 'speaker', ...fields } }
-      return managerOf({ ...running, release, main }, charts)?.name
+      return managerOf({ ...running, release, main }, charts)?.reason.replace(' manages MetalLB', '')
     }
     const inventory = (name: string) => ({ annotations: { 'config.k8s.io/owning-inventory': name } })
     assert.equal(managerWith({ managedFields: [{ manager: 'helm' }] }), undefined)
@@ -211,7 +216,7 @@ describe("upstream's installations", needsUpstream(), () => {
   })
 
   const ADVISED = { registry: 'example.com', tag: 'TAG' }
-  const documentsFor = (running: Running, kind?: 'talos' | 'k0s') =>
+  const documentsFor = (running: Running, kind?: 'Talos' | 'k0s') =>
     parseAllDocuments(adviceFor(running, ADVISED, kind).yaml.join('\n')).map(document => document.toJS())
   const IMAGE_VALUES = { speaker: { image: { repository: 'example.com/speaker', tag: 'TAG' } } }
 
@@ -225,18 +230,16 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.match(documentsFor(withShell)[0].resources[0], /v0.15.3\/config\/manifests\/metallb-frr.yaml$/)
   })
 
-  test('Talos and k0s get lines for their own configuration, and a warning', () => {
+  test('Talos and k0s get lines for their own configuration', () => {
     const [chart, manifests] = [upstream('chart-rendered.yaml', '0.14.9'), upstream('metallb-native.yaml', '0.14.9')]
     assert.partialDeepStrictEqual(documentsFor(chart), [IMAGE_VALUES])
     const [entry] = documentsFor({ ...chart, release: 'lb' }, 'k0s')[0].spec.extensions.helm.charts
     assert.equal(entry.name, 'lb')
     assert.partialDeepStrictEqual(parse(entry.values), IMAGE_VALUES)
-    assert.partialDeepStrictEqual(documentsFor(manifests, 'talos'), [
+    assert.partialDeepStrictEqual(documentsFor(manifests, 'Talos'), [
       { resources: ['present.yaml'], images: [{ newName: 'example.com/speaker' }] },
       { cluster: { inlineManifests: [{ name: 'metallb' }] } },
     ])
-    for (const kind of ['talos', 'k0s'] as const)
-      assert.match(adviceFor(chart, ADVISED, kind).remarks.join(), /Do not remove .* all pools/)
   })
 })
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { declaresHeartbeats } from '../../../src/apps/own-pod.ts'
+import { declaresHeartbeats } from '../../../src/api/index.ts'
 import { must } from '../../../src/lab/index.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
 import { needs, RELEASES } from '../../framework/kubernetes/setup/releases.ts'

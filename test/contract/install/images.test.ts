@@ -54,7 +54,7 @@ test('--images is a file if there is one, and a missing archive is not taken for
 
 test('a build that is no release says how to get images, before it looks for a cluster', async () => {
   const caller = { metallbctl: '', install: '', script: '' }
-  await assert.rejects(runInstaller(optionsFor('--switch'), caller), /knows no images: .*--images.*npm run deploy/)
+  await assert.rejects(runInstaller(optionsFor(), caller), /knows no images: .*--images.*npm run deploy/)
   await assert.rejects(runInstaller(optionsFor('--images=a.example', '--registry=b.example'), caller), /--registry is/)
 })
 

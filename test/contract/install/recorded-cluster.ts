@@ -11,6 +11,8 @@ import type { ClusterProgram, ClusterPrograms, RunOptions } from '../../../src/p
 export interface Recording {
   /** The command line. With `--images ARCHIVE`, the images are local. */
   readonly args: string
+  /** metallbctl was built from a clone, so it knows no registry. */
+  readonly isOfClone?: boolean
   /** Files in `parts`, whose lists come before those of this file. */
   readonly parts?: readonly string[]
   readonly objects?: readonly KubeObject[]
@@ -20,6 +22,11 @@ export interface Recording {
   readonly edits?: Readonly<Record<string, readonly Operation[]>>
   readonly renderedEdits?: Readonly<Record<string, readonly Operation[]>>
   readonly history?: readonly { revision: number; status: string; chart: string; values: Values }[]
+  /** The release is that of a parent chart. */
+  readonly isSubchart?: boolean
+  /** The message of a Helm that is missing, or of a chart that refuses the values. */
+  readonly noHelm?: string
+  readonly chartRefusal?: string
   /** What admission does to every Pod but those of busybox. */
   readonly admission?: { readonly refusal?: string; readonly container?: object }
   /** The output of a `metallbctl validate --live` that fails. */
@@ -56,7 +63,9 @@ export class RecordedCluster implements ClusterPrograms {
     this.#objects = recording.objects ?? []
   }
 
-  async requireHelm(): Promise<void> {}
+  async requireHelm(): Promise<void> {
+    if (this.#recording.noHelm) throw new Error(this.#recording.noHelm)
+  }
 
   chartFolder(name: string): string {
     return name
@@ -106,13 +115,15 @@ export class RecordedCluster implements ClusterPrograms {
   }
 
   #helm(args: readonly string[], installed: Values): string {
-    const { history = [], rendered = [] } = this.#recording
+    const { history = [], rendered = [], isSubchart, chartRefusal } = this.#recording
     const [verb, subject] = args
     if (verb === 'template' && subject === 'print-values') return stringify({ values: withSetArgs(installed, args) })
+    if (verb === 'template' && chartRefusal) throw new Error(chartRefusal)
     if (verb === 'template') return rendered.map(object => stringify(withEncodedEntries(object))).join('---\n')
     if (history.length === 0) throw new Error('Error: release: not found')
     if (verb === 'history') return JSON.stringify(history)
     if (verb !== 'get') throw new Error(`a plan has run helm ${args.join(' ')}`)
+    if (subject === 'manifest') return `# Source: ${isSubchart ? 'own/charts/' : ''}metallb/templates/speaker.yaml`
     const revision = history.find(one => String(one.revision) === flagOf(args, '--revision='))
     return JSON.stringify(subject === 'values' ? revision!.values : {})
   }

@@ -20,10 +20,15 @@ interface Endpoint {
 export interface Manifest {
   readonly apiVersion: string
   readonly kind: string
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly labels?: Labels }
+  readonly metadata: {
+    readonly name: string
+    readonly namespace?: string
+    readonly labels?: Labels
+    readonly annotations?: Labels
+  }
   readonly spec?: {
     readonly template?: {
-      readonly metadata: { readonly labels: Labels }
+      readonly metadata: { readonly labels: Labels; readonly annotations?: Labels }
       readonly spec: { readonly containers: readonly Container[] }
     }
     readonly selector?: { readonly matchLabels?: Labels }

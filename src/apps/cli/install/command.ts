@@ -12,7 +12,7 @@ import {
 import { systemClock } from '../../../adapters/system/clock.ts'
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { Failed } from '../../../inspect/failed.ts'
-import { type ImageSource, install, NOTHING_CHANGED } from '../../../install/index.ts'
+import { type ImageSource, install, NO_IMAGES, NOTHING_CHANGED } from '../../../install/index.ts'
 import type { LocalImages } from '../../../ports/index.ts'
 import { EXIT, UsageError } from '../command.ts'
 import { ownCommand } from '../own-command.ts'
@@ -65,13 +65,12 @@ export async function runInstaller(options: InstallOptions, caller: Caller): Pro
   return EXIT.ok
 }
 
-function sourceOf({ images, registry }: InstallOptions, { ownImages }: Caller): ImageSource {
+function sourceOf({ images, registry, wantsSwitch }: InstallOptions, { ownImages }: Caller): ImageSource {
   if (images === undefined ? ownImages : isAbsolute(images)) return { kind: 'local' }
-  if (images === undefined && RELEASE_REGISTRY === undefined)
-    throw new Failed(
-      'this build knows no images: name a registry or an OCI archive with --images, ' +
-        'or run npm run deploy in a clone, which builds them',
-    )
+  if (images === undefined && RELEASE_REGISTRY === undefined) {
+    if (wantsSwitch) return { kind: 'none' }
+    throw new Failed(NO_IMAGES)
+  }
   if (registry !== undefined)
     throw new UsageError('--registry is where an archive is pushed: name the archive, or that registry, with --images')
   return images === undefined

@@ -15,6 +15,7 @@ export function productOf(files = new BundledFiles()): Product {
   const parsed = new Map<string, object[]>()
   return {
     version,
+    registry: RELEASE_REGISTRY,
     chart: files.isInCheckout ? relative('.', files.pathOf(CHARTS.metallb)) : `metallb-chart-${version}.tgz`,
     manifests(flavour) {
       if (!parsed.has(flavour)) {

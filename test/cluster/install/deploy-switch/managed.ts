@@ -1,15 +1,14 @@
-/** Installations that another program manages. kubectl and Helm apply what `deploy` advises, as that program would. */
+/** Installations that a tool manages. kubectl and Helm apply the lines that replace only the images, as that tool would. */
 import assert from 'node:assert/strict'
 import { basename } from 'node:path'
 import type { TestContext } from 'node:test'
-import { parse, parseAllDocuments } from 'yaml'
-import { parseManifests } from '../../../framework/deploy/manifests.ts'
-import { apply, kubectl } from '../../../framework/kubernetes/cluster.ts'
-import { assertPageShows } from '../../shared/shown-output.ts'
+import { parse } from 'yaml'
+import { printedImages } from '../../../framework/deploy/printed-change.ts'
+import { kubectl } from '../../../framework/kubernetes/cluster.ts'
 import { mustDeploy } from '../deploy-command.ts'
+import { type Mark, markForFlux, markForK0s, markForTalos } from './marks.ts'
 import { hasGoodStatusAfterGrant, runsOurs, servesNoPlainMetrics, servesPlainMetrics } from './pods.ts'
-import { GUIDE, refusalOf } from './switch.ts'
-import { nameOf, SHOWN_ADVICE } from './table.ts'
+import { refusalOf } from './switch.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import type { Upstream } from './upstream.ts'
 
@@ -23,32 +22,14 @@ interface Advice {
 
 interface Manager {
   readonly name: string
-  /** Leaves the mark by which `deploy` recognizes the program. Returns the function that removes it. */
-  readonly mark: (upstream: Upstream) => Promise<() => Promise<unknown>>
+  readonly mark: Mark
   /** Applies upstream's files with the advice, or without any. */
   readonly reconcile: (upstream: Upstream, advice: readonly Advice[]) => Promise<void>
 }
 
-const K0S_CHART_CRD = `
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: { name: charts.helm.k0sproject.io }
-spec:
-  group: helm.k0sproject.io
-  scope: Namespaced
-  names: { kind: Chart, plural: charts }
-  versions:
-    - name: v1beta1
-      served: true
-      storage: true
-      schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }`
-
 export const FLUX: Manager = {
   name: 'Flux',
-  mark: upstream => {
-    const controller = upstream.row.source === 'chart' ? 'helm' : 'kustomize'
-    return markWorkloads(upstream, 'label', `${controller}.toolkit.fluxcd.io/name`, 'metallb')
-  },
+  mark: markForFlux,
   reconcile: async (upstream, advice) => {
     if (upstream.row.source === 'manifests') return applyKustomization(upstream, advice[0], [])
     const { version, ...values } = Object.assign({}, ...advice)
@@ -58,8 +39,7 @@ export const FLUX: Manager = {
 
 export const TALOS: Manager = {
   name: 'Talos',
-  mark: upstream =>
-    markWorkloads(upstream, 'annotate', 'config.k8s.io/owning-inventory', 'talos-bootstrap-manifests-inventory'),
+  mark: markForTalos,
   reconcile: async (upstream, [kustomization, machineConfig]) => {
     if (kustomization) assert.equal(machineConfig?.cluster?.inlineManifests.length, 1)
     await applyKustomization(upstream, kustomization, ['--server-side', '--force-conflicts'])
@@ -68,16 +48,7 @@ export const TALOS: Manager = {
 
 export const K0S: Manager = {
   name: 'k0s',
-  mark: async ({ release, namespace, row }) => {
-    await apply(K0S_CHART_CRD)
-    await kubectl('wait', '--for=condition=Established', 'crd/charts.helm.k0sproject.io')
-    await apply(`
-apiVersion: helm.k0sproject.io/v1beta1
-kind: Chart
-metadata: { name: k0s-addon-chart-${release}, namespace: kube-system }
-spec: { chartName: metallb/metallb, version: ${row.version}, releaseName: ${release}, namespace: ${namespace} }`)
-    return () => kubectl('delete', 'crd/charts.helm.k0sproject.io')
-  },
+  mark: markForK0s,
   reconcile: async (upstream, [clusterConfig]) => {
     if (clusterConfig === undefined) return upstream.helmUpgrade()
     const { name, version, values } = clusterConfig.spec!.extensions.helm.charts[0]!
@@ -90,7 +61,7 @@ spec: { chartName: metallb/metallb, version: ${row.version}, releaseName: ${rele
 export async function followAdvice(t: TestContext, upstream: Upstream, manager: Manager): Promise<void> {
   t.after(await manager.mark(upstream))
   const before = await upstream.installed()
-  const advice = await adviceFor(t, upstream, manager)
+  const advice = await adviceFor(t, manager)
   const reconcile = async (documents: readonly Advice[]) => {
     await manager.reconcile(upstream, documents)
     await upstream.rolledOut()
@@ -113,33 +84,21 @@ export async function followAdvice(t: TestContext, upstream: Upstream, manager: 
   await servesNewService(upstream)
 }
 
-/** The YAML stands between the first two empty lines of the refusal. */
-async function adviceFor(t: TestContext, { row }: Upstream, { name }: Manager): Promise<Advice[]> {
+async function adviceFor(t: TestContext, { name }: Manager): Promise<Advice[]> {
   const refusal = await refusalOf('--switch')
   assert.match(refusal, new RegExp(`${name}.* manages MetalLB`))
-  const [, flags, yaml] = /^First run: npm run deploy -- (.*?)$.*?\n\n(.*?)\n\n/ms.exec(refusal) ?? []
-  assert.ok(flags && yaml, refusal)
+  const [, flags] = /^First run: npm run deploy -- (.*)$/m.exec(refusal) ?? []
+  assert.ok(flags, refusal)
   t.diagnostic(refusal)
-  if (nameOf(row) === nameOf(SHOWN_ADVICE!)) assertPageShows(GUIDE, 'npm run deploy -- --switch --yes', refusal)
   const [, tag = ''] = /\/speaker:(\S+)/.exec(await mustDeploy(t, ...flags.split(' '))) ?? []
-  return parseAllDocuments(yaml.replaceAll('TAG', tag)).map(document => document.toJS())
+  return printedImages(refusal).map(document => parse(document.replaceAll('TAG', tag)))
 }
 
-async function markWorkloads(upstream: Upstream, verb: 'label' | 'annotate', key: string, value: string) {
-  const mark = (change: string) => upstream.kubectl(verb, 'deployments,daemonsets', '--all', change)
-  await mark(`${key}=${value}`)
-  return () => mark(`${key}-`)
-}
-
-/** Flux and Talos both delete the objects that their manifests no longer have. */
 async function applyKustomization(upstream: Upstream, advice: Advice | undefined, flags: string[]): Promise<void> {
   const build = () => kubectl('kustomize', upstream.folder)
-  const former = parseManifests(await build())
+  const former = await build()
   // The nodes reach no URL, so the file of that release stands in for it.
   const [, version] = /\/metallb\/v([\d.]+)\//.exec(advice?.resources?.[0] ?? '') ?? []
   upstream.write('kustomization.yaml', { ...advice, resources: [basename(upstream.filesOf(version))] })
-  await kubectl('apply', '--kustomize', upstream.folder, ...flags)
-  const names = parseManifests(await build()).map(({ kind, metadata }) => `${kind}/${metadata.name}`)
-  const removed = former.map(({ kind, metadata }) => `${kind}/${metadata.name}`).filter(name => !names.includes(name))
-  if (removed.length > 0) await upstream.kubectl('delete', ...removed)
+  await upstream.applyAndPrune(former, await build(), flags)
 }

@@ -30,9 +30,9 @@ async function daemonPods(upstream: Upstream): Promise<Pod[]> {
 }
 
 /** Every daemon has our image, and no container of its Pod has been restarted. */
-export async function runsOurs(upstream: Upstream): Promise<void> {
+export async function runsOurs(upstream: Upstream, registry = 'metallb.invalid'): Promise<void> {
   for (const pod of await daemonPods(upstream)) {
-    assert.match(daemonOf(pod)!.image, /^metallb\.invalid\//)
+    assert.ok(daemonOf(pod)!.image.startsWith(`${registry}/`), daemonOf(pod)!.image)
     for (const { name, restartCount } of pod.status.containerStatuses) {
       if (restartCount === 0) continue
       const log = await upstream.kubectl('logs', pod.metadata.name, `--container=${name}`, '--previous', '--tail=20')

@@ -9,7 +9,7 @@ import { nameOf, SHOWN_SWITCH } from './table.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import { LOG_LEVEL, type Upstream } from './upstream.ts'
 
-export const GUIDE = 'docs/guide/switch.md'
+const GUIDE = 'docs/guide/switch.md'
 
 interface SwitchOptions {
   /** Further arguments of the command. */

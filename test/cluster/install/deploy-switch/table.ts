@@ -15,16 +15,20 @@ export type Way =
   | 'refusal of an AddressPool'
   | 'helm uninstall, then another range'
 
-export interface Row {
+/** An installation of upstream. */
+export interface Installation {
   readonly version: string
   readonly source: 'chart' | 'manifests'
   readonly mode: 'native' | 'frr' | 'frr-k8s'
+  /** A Helm release that is not `metallb` in `metallb-system`. */
+  readonly release?: { readonly name: string; readonly namespace: string }
+}
+
+export interface Row extends Installation {
   /** The test cluster that runs the row. */
   readonly cluster: 'deploy-switch' | 'switch-charts' | 'switch-manifests'
   /** They run one after another on the same installation. */
   readonly ways: readonly Way[]
-  /** A Helm release that is not `metallb` in `metallb-system`. */
-  readonly release?: { readonly name: string; readonly namespace: string }
 }
 
 export const ROWS: readonly Row[] = [
@@ -79,10 +83,17 @@ export const ROWS: readonly Row[] = [
 /** The installation that the scenario `install-guards` edits. */
 export const GUARDED_ROW = ROWS.find(({ source, mode }) => source === 'manifests' && mode === 'native')!
 
-/** The guide shows the output of `--switch` for the first row, and the advice for Flux of the second. */
-export const [SHOWN_SWITCH, SHOWN_ADVICE] = ROWS
+/** What the scenario `switch-in-git` starts from. The chart's default mode is frr-k8s. */
+export const MANAGED = {
+  chart: { version: '0.16.2', source: 'chart', mode: 'frr-k8s' },
+  manifests: { version: '0.16.2', source: 'manifests', mode: 'native' },
+  manifestsWithFrr: { version: '0.16.2', source: 'manifests', mode: 'frr' },
+} as const satisfies Record<string, Installation>
+
+/** The guide shows the output of `--switch` for the first row. */
+export const [SHOWN_SWITCH] = ROWS
 
 /** Such as `0.14.9-chart-frr`. */
-export const nameOf = ({ version, source, mode }: Row): string => `${version}-${source}-${mode}`
+export const nameOf = ({ version, source, mode }: Installation): string => `${version}-${source}-${mode}`
 
 export const rowsOf = (cluster: Row['cluster']): Row[] => ROWS.filter(row => row.cluster === cluster)

@@ -45,7 +45,7 @@ export async function underTraffic(
   t: TestContext,
   what: string,
   change: () => Promise<unknown>,
-  { mayLoseRoute = false } = {},
+  { mayLoseRoute = false, maxLostInLayer2Ms = MAX_LOST_MS } = {},
 ): Promise<void> {
   const names = (await kubectl('get', ...KEPT, '--output=jsonpath={.items[*].metadata.name}')).split(' ')
   const before = (await Promise.all(names.map(addressesOf))).flat()
@@ -73,7 +73,8 @@ export async function underTraffic(
   assert.deepEqual(new Set(seen), new Set(names.map((name, index) => `${name} ${before[index]}`)))
   for (const [index, times] of lost().entries()) {
     const message = `connections to ${names[index]} failed ${times} ms after ${new Date(start).toISOString()}`
-    const limit = mayLoseRoute && before[index] === ROUTED ? MAX_WITHOUT_ROUTE_MS : MAX_LOST_MS
+    const maxLostByBgpMs = mayLoseRoute ? MAX_WITHOUT_ROUTE_MS : MAX_LOST_MS
+    const limit = before[index] === ROUTED ? maxLostByBgpMs : maxLostInLayer2Ms
     assert.ok(times.length * CONNECT_INTERVAL_MS <= limit, message)
   }
 }

@@ -2,12 +2,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { stringify } from 'yaml'
+import { must } from '../../../../src/lab/index.ts'
 import { type Container, type Manifest, parseManifests } from '../../../framework/deploy/manifests.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE, shell } from '../../../framework/kubernetes/cluster.ts'
 import { until } from '../../../framework/until.ts'
 import { readUpstream } from '../../../framework/upstream-files.ts'
 import { withImagesFromValues, writeUpstreamChart } from '../../shared/upstream-release.ts'
-import { nameOf, type Row } from './table.ts'
+import { type Installation, nameOf } from './table.ts'
 
 /** A setting of the user's, which a switch must keep. */
 export const LOG_LEVEL = 'warn'
@@ -21,13 +22,13 @@ const QUICK_PROBE = { initialDelaySeconds: 1, periodSeconds: 1 }
 const NODE_POD_DELAY_SECONDS = { native: 10, frr: 20, 'frr-k8s': 10 }
 
 export class Upstream {
-  readonly row: Row
+  readonly row: Installation
   readonly namespace: string
   readonly release: string
   /** The user's own files are here. */
   readonly folder: string
 
-  constructor(row: Row) {
+  constructor(row: Installation) {
     this.row = row
     this.namespace = row.release?.namespace ?? NAMESPACE
     this.release = row.release?.name ?? 'metallb'
@@ -58,10 +59,19 @@ export class Upstream {
 
   /** Gives the release this version of upstream's chart, with the user's values and these on top. */
   async helmUpgrade(version?: string, values: object = {}): Promise<void> {
-    const files = [this.#values(), values].map((content, index) => this.write(`values-${index}.yaml`, content))
+    const files = [this.values(), values].map((content, index) => this.write(`values-${index}.yaml`, content))
     // Upstream's controller overwrites a caBundle that its chart sets until 0.14.
     const flags = `--namespace=${this.namespace} --create-namespace --force-conflicts --values=${files.join()}`
     await shell(`helm upgrade --install ${this.release} ${this.filesOf(version)} ${flags}`)
+  }
+
+  /** Argo CD, Flux and Talos delete the objects that their manifests no longer have. */
+  async applyAndPrune(former: string, wanted: string, flags: readonly string[]): Promise<void> {
+    await must(['kubectl', 'apply', `--namespace=${this.namespace}`, '--filename=-', ...flags], { input: wanted })
+    const namesIn = (text: string) => parseManifests(text).map(({ kind, metadata }) => `${kind}/${metadata.name}`)
+    const kept = new Set(namesIn(wanted))
+    const removed = namesIn(former).filter(name => !kept.has(name))
+    if (removed.length > 0) await this.kubectl('delete', '--ignore-not-found', ...removed)
   }
 
   /** Returns the path of the file. */
@@ -104,7 +114,7 @@ export class Upstream {
   }
 
   /** The user's values. The rendered file ignores them, and our chart reads them in a switch. */
-  #values(): object {
+  values(): object {
     const isNative = this.row.mode === 'native'
     return {
       controller: { readinessProbe: QUICK_PROBE },

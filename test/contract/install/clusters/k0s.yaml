@@ -1,6 +1,6 @@
 # k0s manages the Helm release.
 args: --switch
-parts: [former-release]
+parts: [former-release, chart]
 objects:
   - kind: Chart
     metadata: { name: k0s-addon-chart-metallb, namespace: kube-system }

@@ -1,9 +1,9 @@
-/** The lines with which users put our images into an installation that this command may not change. */
-import { containerOf } from '../../inspect/source/index.ts'
-import { IMAGES, referencesOf } from '../images.ts'
-import type { Workload } from '../objects.ts'
-import { podOf, type Running } from '../running.ts'
-import type { Manager } from './managers.ts'
+/** The lines with which users put our images into upstream's chart or manifests, and change nothing else. */
+import { containerOf } from '../../../inspect/source/index.ts'
+import { IMAGES, referencesOf } from '../../images.ts'
+import type { Workload } from '../../objects.ts'
+import { isFromChart, podOf, type Running } from '../../running.ts'
+import type { Tool } from '../observation.ts'
 
 const GUIDE = 'docs/guide/switch.md#replace-only-the-images'
 
@@ -21,35 +21,18 @@ export interface Advice {
   readonly yaml: readonly string[]
 }
 
-export function adviceFor(running: Running, images: Images, kind?: Manager['kind']): Advice {
-  if (kind === 'operator') return { remarks: ['Then put this into Git:'], yaml: forOperator(images) }
+export function adviceFor(running: Running, images: Images, tool?: Tool): Advice {
   const isTooOld = running.workloads.some(cannotRunOurImages)
   const remarks = isTooOld
     ? [`The Pods of this release cannot run our images, so these lines also move to upstream's ${SUITABLE_RELEASE}.`]
     : []
   const version = isTooOld ? SUITABLE_RELEASE : undefined
-  if (kind === 'talos')
-    return {
-      remarks: [
-        ...remarks,
-        "Do not remove MetalLB's entry before the new one is there: Talos would delete its CRDs, and so all pools.",
-        'Then change the machine configuration:',
-      ],
-      yaml: forTalos(kustomization(running, images, version, 'present.yaml')),
-    }
-  if (kind === 'k0s')
-    return {
-      remarks: [
-        ...remarks,
-        "Do not remove or rename MetalLB's entry: k0s would uninstall the release, which deletes all pools.",
-        "Then add this to the entry in k0s's configuration, or to the Chart if you have created it yourself:",
-      ],
-      yaml: forK0s(running, images, version),
-    }
-  const yaml = running.main.metadata.labels?.['helm.sh/chart']
+  if (tool === 'Talos') return { remarks, yaml: forTalos(kustomization(running, images, version, 'present.yaml')) }
+  if (tool === 'k0s') return { remarks, yaml: forK0s(running, images, version) }
+  const yaml = isFromChart(running)
     ? forChart(images, version)
     : [`# In the kustomization: ${GUIDE}`, ...kustomization(running, images, version)]
-  return { remarks: [...remarks, 'Then put this into Git:'], yaml }
+  return { remarks, yaml }
 }
 
 /**
@@ -68,7 +51,7 @@ interface OldPodSpec {
   volumes?: { secret?: { secretName?: string } }[]
 }
 
-function forOperator(images: Images): string[] {
+export function forOperator(images: Images): string[] {
   return [
     '# Replace the operator: docs/reference/installation.md#replace-upstreams-operator',
     '# These are the images for deploy/operator/operator.yaml:',
@@ -106,18 +89,22 @@ function kustomization(running: Running, images: Images, version: string | undef
 }
 
 /** Talos takes only finished manifests. It changes objects that exist only in `talosctl upgrade-k8s`. */
+export const TALOS_ENTRY: readonly string[] = [
+  "# On each control plane node, replace MetalLB's entry in extraManifests or inlineManifests by this one.",
+  '# Then run talosctl upgrade-k8s --to with the version of Kubernetes that runs now.',
+  'cluster:',
+  '  inlineManifests:',
+  '    - name: metallb',
+  '      contents: |',
+  '        # the output of kubectl kustomize, or of helm template',
+]
+
 function forTalos(kustomizationLines: readonly string[]): string[] {
   return [
     "# Save this as kustomization.yaml, and MetalLB's manifests of the machine configuration as present.yaml.",
     ...kustomizationLines,
     '---',
-    "# On each control plane node, replace MetalLB's entry in extraManifests or inlineManifests by this one.",
-    '# Then run talosctl upgrade-k8s --to with the version of Kubernetes that runs now.',
-    'cluster:',
-    '  inlineManifests:',
-    '    - name: metallb',
-    '      contents: |',
-    '        # the output of: kubectl kustomize',
+    ...TALOS_ENTRY,
   ]
 }
 

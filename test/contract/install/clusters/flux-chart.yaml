@@ -1,0 +1,13 @@
+# The values were copied from upstream's chart, and this metallbctl knows no registry.
+args: --switch
+isOfClone: true
+parts: [former-release, chart]
+history:
+  - revision: 1
+    status: deployed
+    chart: metallb-0.15.2
+    values: { speaker: { image: { repository: quay.io/metallb/speaker, tag: null } }, controller: { image: { tag: v0.15.2 } } }
+edits:
+  DaemonSet speaker:
+    - { op: add, path: /metadata/labels/helm.toolkit.fluxcd.io~1name, value: lb }
+    - { op: add, path: /metadata/labels/helm.toolkit.fluxcd.io~1namespace, value: flux-system }
