@@ -1,10 +1,6 @@
 /** Decides which Pods of unreachable nodes are marked as not ready. */
-import {
-  type EndpointSliceResource,
-  parseService,
-  SERVICE_NAME_LABEL,
-  type ServiceResource,
-} from '../../../api/index.ts'
+import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../../../api/index.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
 import { type ObjectRef, objectKey } from '../../../core/kubernetes/object.ts'
 import { handlesClass, REMOVE_ENDPOINTS_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import type { Reason } from '../../../core/reasons/reason.ts'
@@ -110,17 +106,24 @@ function followsReadiness({ spec }: ServiceResource): boolean {
   return !spec?.publishNotReadyAddresses
 }
 
+/** Written for speed: the forecast of `metallbctl status` asks about every node of the cluster. */
 function usesOf({ verdicts, slices, serviceOf }: EndpointFacts): Use[] {
   const isReported = ({ nodeName = '' }: SliceEndpoint) => verdicts.has(nodeName)
-  const surviving = new Set(slices.filter(slice => !readyEndpoints(slice).every(isReported)).flatMap(groupsOf))
-  return slices.flatMap(slice => {
+  const parsed = slices.map(slice => ({ slice, ready: readyEndpoints(slice), groups: groupsOf(slice) }))
+  const surviving = new Set<string>()
+  for (const { ready, groups } of parsed) if (!ready.every(isReported)) for (const group of groups) surviving.add(group)
+
+  const uses: Use[] = []
+  for (const { slice, ready, groups } of parsed) {
     const service = serviceOf(serviceRefOf(slice))
-    if (service === undefined) return []
-    return readyEndpoints(slice)
-      .filter(isReported)
-      .flatMap(endpoint => podOf(slice, endpoint) ?? [])
-      .map(target => ({ ...target, service, isLast: groupsOf(slice).some(group => !surviving.has(group)) }))
-  })
+    if (service === undefined) continue
+    const isLast = groups.some(group => !surviving.has(group))
+    for (const endpoint of ready.filter(isReported)) {
+      const target = podOf(slice, endpoint)
+      if (target !== undefined) uses.push({ pod: target.pod, node: target.node, service, isLast })
+    }
+  }
+  return uses
 }
 
 export function serviceRefOf({ metadata }: EndpointSliceResource): ObjectRef {
@@ -144,10 +147,9 @@ function groupsOf(slice: EndpointSliceResource): string[] {
   return [family, ...(slice.ports ?? []).map(({ name }) => `${family}/${name}`)]
 }
 
-function isServed(resource: ServiceResource, lbClass: string): boolean {
-  const service = parseService(resource)
-  const hasAddress = service.ingress.some(({ address }) => address !== undefined)
-  return service.type === 'LoadBalancer' && handlesClass(service, lbClass) && hasAddress
+function isServed({ spec, status }: ServiceResource, lbClass: string): boolean {
+  const hasAddress = status?.loadBalancer?.ingress?.some(({ ip = '' }) => parseAddress(ip) !== undefined) ?? false
+  return spec?.type === 'LoadBalancer' && handlesClass(spec, lbClass) && hasAddress
 }
 
 /** What the cache keeps of an EndpointSlice. The endpoints stay complete, because a patch replaces their list. */

@@ -20,7 +20,7 @@ import { type Protection, protectionsOf } from '../protections.ts'
 import type { SessionRow } from '../routers.ts'
 import { parsedService } from '../services.ts'
 import { type Router, routersOf } from './dead-node-routes.ts'
-import { readyEndpointsOf } from './pods.ts'
+import { type ReadyEndpoints, readyEndpointsOf } from './pods.ts'
 
 const SERVER_LABEL = 'node-role.kubernetes.io/control-plane'
 
@@ -37,7 +37,7 @@ export interface ServiceFacts {
   readonly isLocal: boolean
   readonly hasAffinity: boolean
   readonly ignoresReadiness: boolean
-  readonly endpoints: ReturnType<typeof readyEndpointsOf>
+  readonly endpoints: ReadyEndpoints
   /** The nodes that may announce it by layer 2, wherever its Pods are. */
   readonly layer2: ReadonlySet<string>
   /** The same for BGP, each with the router that keeps its routes longest. */
@@ -103,7 +103,7 @@ export class Facts {
       isLocal: admitted.service.localTrafficPolicy,
       hasAffinity: resource?.spec?.sessionAffinity === 'ClientIP',
       ignoresReadiness: resource?.spec?.publishNotReadyAddresses === true,
-      endpoints: readyEndpointsOf(key, this.observed.cluster),
+      endpoints: readyEndpointsOf(key, this.observed.cluster.endpointSlices),
       layer2: possibleOwners(admitted, this.#state),
       bgp: this.#bgpNodesOf(admitted),
     }
@@ -151,7 +151,7 @@ function detectionOf(observed: Observed): Detection {
 
 /** Not every distribution labels its servers, but the endpoints of the Service `kubernetes` are the API servers. */
 function serversOf(cluster: Cluster): Set<string> | undefined {
-  const endpoints = [...readyEndpointsOf('default/kubernetes', cluster).values()].flat()
+  const endpoints = [...readyEndpointsOf('default/kubernetes', cluster.endpointSlices).values()].flat()
   const apiAddresses = endpoints.flatMap(({ addresses = [] }) => addresses)
   const isServer = ({ metadata, status }: NodeResource) =>
     metadata.labels?.[SERVER_LABEL] !== undefined ||

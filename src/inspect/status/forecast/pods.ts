@@ -1,7 +1,7 @@
 /** Where the ready Pods of each Service are, and what Kubernetes does with a Pod whose node has died. */
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../../api/index.ts'
 import { serviceRefOf } from '../../../control/shared/dead-nodes/index.ts'
-import { memoized } from '../../../core/collections/memoized.ts'
+import { memoized, memoizedByName } from '../../../core/collections/memoized.ts'
 import { groupBy } from '../../../core/collections/sets.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import { whyExcluded } from '../../diagnose/index.ts'
@@ -10,6 +10,7 @@ import { type Cluster, type LiveCluster, listKind, tried } from '../../source/in
 import { isSelected, type Selection } from '../observed.ts'
 
 type Endpoint = NonNullable<EndpointSliceResource['endpoints']>[number]
+export type ReadyEndpoints = ReadonlyMap<string | undefined, readonly Endpoint[]>
 
 /** Each Pod costs a request. A list of all Pods would take longer than all other lists together. */
 const MAX_PODS_READ = 100
@@ -20,13 +21,13 @@ export const slicesByService = memoized((slices: readonly EndpointSliceResource[
   groupBy(slices, slice => objectKey(serviceRefOf(slice))),
 )
 
-/** By node. Endpoints outside the cluster have the key undefined. */
-export function readyEndpointsOf(key: string, cluster: Cluster): Map<string | undefined, Endpoint[]> {
-  const slices = slicesByService(cluster.endpointSlices).get(key) ?? []
-  const endpoints = slices.flatMap(slice => slice.endpoints ?? [])
-  const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false)
+/** Of the Service with this key, by node. Endpoints outside the cluster have the key undefined. */
+export const readyEndpointsOf = memoizedByName((key, slices: Cluster['endpointSlices']): ReadyEndpoints => {
+  const ready: Endpoint[] = []
+  for (const { endpoints } of slicesByService(slices).get(key) ?? [])
+    for (const endpoint of endpoints ?? []) if (endpoint.conditions?.ready !== false) ready.push(endpoint)
   return groupBy(ready, ({ nodeName }) => nodeName)
-}
+})
 
 /** For each load balancer Service whose ready Pods are all on one node, reads one of them if the user may. */
 export async function readSolePods(
@@ -46,7 +47,7 @@ export async function readSolePods(
   for (const service of cluster.services) {
     if (requests.length === MAX_PODS_READ) break
     if (service.spec?.type !== 'LoadBalancer' || !isSelected(service.metadata, selection)) continue
-    const [onFirstNode, ...elsewhere] = readyEndpointsOf(objectKey(service.metadata), cluster).values()
+    const [onFirstNode, ...elsewhere] = readyEndpointsOf(objectKey(service.metadata), cluster.endpointSlices).values()
     const name = onFirstNode?.[0]?.targetRef?.name
     if (name !== undefined && elsewhere.length === 0) requests.push(read(service, name))
   }
