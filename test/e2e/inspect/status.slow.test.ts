@@ -62,7 +62,7 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     assert.equal(limited.code, 0)
     const note = /- Not known: whether the memberlist keys.*\n {2}Next: .*\n\n/
     assert.match(limited.stdout, note)
-    assert.equal(limited.stdout.replace(note, ''), full.stdout.replace('negotiated hold time', 'configured hold time'))
+    assert.equal(limited.stdout.replace(note, ''), full.stdout)
     for (const line of ['get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
       assert.deepEqual(await ctl(line, reader), await ctl(line))
   })

@@ -274,6 +274,7 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
 
   ['unread EndpointSlices', { cluster: { endpointSlices: [] } }, '- - not known', /EndpointSlice/],
   ['unread statuses', { cluster: { l2Statuses: [], bgpStatuses: undefined } }, '- - not known', /statuses/],
+  ['unread BGP statuses', { more: [peer('tor')], cluster: { bgpStatuses: undefined } }, '- - not known', /statuses/],
   ['unread pools', { cluster: { unread: ['ipaddresspools'] } }, '- - not known', /configuration was not read/],
   ['an invalid pool', { more: [pool('bad', ['x'])] }, '- - not known', /not valid/],
   ['no announcement', { cluster: { l2Statuses: [] } }, '- - not announced', /no ready node announces it/],

@@ -5,7 +5,7 @@ import { CONFIGURATION_KINDS } from '../../diagnose/index.ts'
 import type { ExplainOptions } from '../../explain/index.ts'
 import { areUnread, parsedConfig } from '../../source/index.ts'
 import type { Observed, Rows } from '../observed.ts'
-import type { ServiceRow } from '../services.ts'
+import { areAnnouncersKnown, type ServiceRow } from '../services.ts'
 import { Facts } from './facts.ts'
 import { type Outage, outagesOf } from './outages.ts'
 
@@ -62,7 +62,9 @@ function factsOf(observed: Observed, sessions: Rows['sessions'], options: Explai
 }
 
 function rowOf(row: ServiceRow, facts: Facts): FailoverRow {
-  if (row.isUnknown) return unknown(row, 'the statuses that say who announces it were not read')
+  const { cluster } = facts.observed
+  const mayMissProtocol = !areAnnouncersKnown(cluster) && Boolean(cluster.snapshot.peers?.length)
+  if (row.isUnknown || mayMissProtocol) return unknown(row, 'the statuses that say who announces it were not read')
   const service = row.layer2.length + row.bgp.length > 0 ? facts.about(row.id) : undefined
   if (service === undefined)
     return { id: row.id, outage: 'not announced', cause: row.problem ?? 'no pool has its address' }
