@@ -315,6 +315,7 @@ tools:
   - control/shared/cluster-use
   - control/shared/config
   - control/shared/dead-nodes
+  - control/shared/node-verdict
   - control/speaker/bgp
   - control/speaker/frr
   - control/speaker/frr-k8s

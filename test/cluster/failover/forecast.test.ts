@@ -141,7 +141,8 @@ async function compare(t: TestContext, node: string, expected: Expected): Promis
     const failures = fresh.failures(addresses[index]!, cutAt, endAt)
     const outageS = Math.max(...failures) / 1000
     const share = (failures.length * CONNECT_INTERVAL_MS) / 1000 / outageS
-    const text = `${row.id}: forecast "${row.fails}, ${row.outage}", measured ${Math.round(100 * share)} % for ${outageS} s`
+    const measured = `${Math.round(100 * share)} % for ${outageS} s`
+    const text = `${row.id}: forecast "${row.fails}, ${row.outage}", measured ${measured}`
     t.diagnostic(text)
     return { row, outageS, share, text }
   })
