@@ -86,7 +86,9 @@ async function tryForGit(host: Host, situation: Situation, { change, delivery }:
 async function tryReplacing(cluster: Cluster, { running }: Situation, manifests: readonly KubeObject[]) {
   const live = running!.workloads.filter(workload => manifests.some(object => isSameObject(object, workload)))
   const existing = manifests.filter(object => live.some(workload => isSameObject(object, workload)))
-  const replaced = await cluster.withObjects(['replace', '--dry-run=server'], existing)
+  // For several objects, kubectl replace prints no list.
+  const replace = (object: KubeObject) => cluster.withObjects(['replace', '--dry-run=server'], [object])
+  const replaced = (await Promise.all(existing.map(replace))).flat()
   return {
     objects: manifests.map(object => replaced.find(one => isSameObject(one, object)) ?? object),
     live: live.map(({ kind, metadata, spec }) => ({ kind, metadata: { name: metadata.name }, spec })),

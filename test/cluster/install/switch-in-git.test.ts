@@ -76,7 +76,7 @@ async function commitAndRevert(t: TestContext, upstream: Upstream, commit: Commi
   const andRollOut = (change: () => Promise<unknown>) => () => change().then(() => upstream.rolledOut())
   await underTraffic(t, 'to high availability', andRollOut(commit.apply), { maxLostInLayer2Ms: 0 })
   await runsOurs(upstream, REGISTRY)
-  await shell(commandsAfter('To check it', commit.output).replace(/^ *metallbctl/m, 'node bin/metallbctl.js'))
+  await shell(commandsAfter('To check it', commit.output))
   // Fast endpoint removal would need a third node.
   await eventually(async () =>
     assert.match(await mustRunMetallbctl('status'), /keepConnections, noFailBack, avoidDeadNodes/),
