@@ -78,6 +78,9 @@ export interface Installed {
   readonly isSubchart: boolean
 }
 
+/** Whether `installedValues` are the user's own. A parent chart may have them in a file that Helm does not show. */
+export const hasValuesOfRelease = ({ release }: Pick<Situation, 'release'>): boolean => release?.isSubchart === false
+
 /** What Helm, the API server and the registry say to a proposal. Nothing was stored. */
 export interface Trial {
   /** The rendered chart, or the manifests as they would be after `kubectl apply`. */

@@ -26,6 +26,7 @@ import {
   controllerRevisions,
   EXCLUDED_INTERFACES,
   felixConfigurations,
+  hasValuesOfRelease,
   type Installed,
   type Manager,
   managerOf,
@@ -107,7 +108,7 @@ async function readRelease(programs: ClusterPrograms, request: Request, running?
 }
 
 function installedValuesOf(running?: Running, release?: Installed, manager?: Manager): Values {
-  if (release && !release.isSubchart) return release.values
+  if (hasValuesOfRelease({ release })) return release!.values
   if (running === undefined) return {}
   return manager ? valuesOfPods(running) : storedValues(running)
 }

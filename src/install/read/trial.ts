@@ -1,12 +1,9 @@
 /** Asks Helm and the API server what the proposal would become, by dry runs on the server. */
-import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { Interrupted } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
-import { error, type Finding, warning } from '../finding.ts'
-import { type DeployedImages, hostOf, imageArgs } from '../images.ts'
-import { isSameObject, type Pod, titleOf, type Workload } from '../objects.ts'
-import { lacksPermission } from '../permissions.ts'
+import { hostOf } from '../images.ts'
+import { type Pod, titleOf, type Workload } from '../objects.ts'
 import {
   type Delivery,
   hasSettings,
@@ -19,6 +16,8 @@ import {
 } from '../plan/index.ts'
 import type { Host, Request } from '../request.ts'
 import { importPod } from '../temporary-pods.ts'
+import { renderChart } from './chart.ts'
+import { tryForGit } from './trial-for-git.ts'
 
 const NOTHING: Trial = { objects: [], live: [], pods: [] }
 
@@ -53,68 +52,6 @@ export async function tryOut(host: Host, request: Request, situation: Situation,
     validation: isSwitch ? await validate() : undefined,
     registryNeedsLogin: login?.needsLogin,
   }
-}
-
-/** The user gets the lines also if they cannot be tried. */
-async function tryForGit(host: Host, situation: Situation, { change, delivery }: Proposal & { way: 'left alone' }) {
-  if (change === undefined) return {}
-  const failureOf = (finding: (message: string) => Finding, text: string) => (cause: Error) => {
-    if (cause instanceof Interrupted) throw cause
-    return { failure: finding(`${text}: ${cause.message}`) }
-  }
-  const notKnown = failureOf(warning, 'it is not known whether the new Pods can run')
-  const refused = (cause: Error) =>
-    lacksPermission(cause.message) ? notKnown(cause) : failureOf(error, 'a dry run of these lines has failed')(cause)
-  if (change.way === 'manifests')
-    return tryReplacing(
-      new Cluster(host.programs, situation.place),
-      situation,
-      change.objectsWith(delivery.images),
-    ).catch(refused)
-
-  const render = async () => {
-    const objects = await renderChart(host, situation, change.valueArgs, delivery.images)
-    // If the entries are only in Git, the Job of this trial would take them for deleted.
-    const { addresses, configuration } = situation.values
-    const knowsEntries = situation.release?.isSubchart === false || addresses || configuration
-    return { objects: knowsEntries ? objects : objects.filter(({ kind }) => kind !== 'Job') }
-  }
-  return host.programs.requireHelm().then(() => render().catch(refused), notKnown)
-}
-
-/** A tool removes what its files no longer have, whoever has written it. Its own marks on the workloads stay. */
-async function tryReplacing(cluster: Cluster, { running }: Situation, manifests: readonly KubeObject[]) {
-  const live = running!.workloads.filter(workload => manifests.some(object => isSameObject(object, workload)))
-  const existing = manifests.filter(object => live.some(workload => isSameObject(object, workload)))
-  // For several objects, kubectl replace prints no list.
-  const replace = (object: KubeObject) => cluster.withObjects(['replace', '--dry-run=server'], [object])
-  const replaced = (await Promise.all(existing.map(replace))).flat()
-  return {
-    objects: manifests.map(object => replaced.find(one => isSameObject(one, object)) ?? object),
-    live: live.map(({ kind, metadata, spec }) => ({ kind, metadata: { name: metadata.name }, spec })),
-  }
-}
-
-/** The chart sees the cluster, as it does in the upgrade. Rejects if it refuses a value. */
-async function renderChart(
-  { programs }: Host,
-  { place, release, manager, installedValues }: Situation,
-  valueArgs: readonly string[],
-  images: DeployedImages,
-): Promise<KubeObject[]> {
-  // Helm refuses to install over a tool's objects. And in an upgrade, the chart would miss those of a parent chart.
-  const isUpgrade = release ? !release.isSubchart : manager !== undefined
-  const flags = ['--dry-run=server', `--is-upgrade=${isUpgrade}`, '--values', '-']
-  const args = [
-    'template',
-    place.release,
-    programs.chartFolder('metallb'),
-    ...flags,
-    ...valueArgs,
-    ...imageArgs(images),
-  ]
-  const text = await new Cluster(programs, place).helm(args, { input: JSON.stringify(installedValues) })
-  return parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
 }
 
 /** Tries a Pod of each workload and Job, and the one that imports the images. */

@@ -8,7 +8,7 @@ import { type Setting, type Values, withSettings } from '../../values.ts'
 import type { HelmProposal } from '../helm-change.ts'
 import { AGENT } from '../high-availability.ts'
 import type { ManifestProposal } from '../manifest-change.ts'
-import type { Manager, Observation } from '../observation.ts'
+import { hasValuesOfRelease, type Manager, type Observation } from '../observation.ts'
 import { kustomizationLines } from './kustomization.ts'
 import { TALOS_ENTRY } from './only-images.ts'
 import { chartLines } from './tools.ts'
@@ -24,15 +24,19 @@ export function sourceOf({ product }: Request, { registry }: DeployedImages): So
   return { registry: registry!, original: product.registry === registry ? undefined : product.registry }
 }
 
-interface Wish<Change> {
+interface ChangeForTool<Change> {
   readonly manager: Manager
   readonly change: Change
   readonly source: Source
 }
 
 /** Paragraphs: a sentence, the YAML, and what to remove. */
-export function changeLines(observation: Observation, request: Request, wish: Wish<HelmProposal | ManifestProposal>) {
-  const { manager, change } = wish
+export function changeLines(
+  observation: Observation,
+  request: Request,
+  input: ChangeForTool<HelmProposal | ManifestProposal>,
+) {
+  const { manager, change } = input
   const what = change.way === 'helm' ? 'our chart' : 'our manifests'
   const withWhat = change.values.highAvailability ? 'with' : 'without'
   const goal =
@@ -41,13 +45,17 @@ export function changeLines(observation: Observation, request: Request, wish: Wi
       : `To run version ${request.product.version} of ${what}`
   const [yaml, removals] =
     change.way === 'helm'
-      ? forChart(observation, request, { ...wish, change })
-      : forManifests(observation, request, { ...wish, change })
+      ? forChart(observation, request, { ...input, change })
+      : forManifests(observation, request, { ...input, change })
   const talos = manager.tool === 'Talos' ? ['---', ...TALOS_ENTRY] : []
   return [[`${goal}, merge these lines into your files:`], [...yaml, ...talos], removals]
 }
 
-function forChart(observation: Observation, request: Request, { manager, change, source }: Wish<HelmProposal>) {
+function forChart(
+  observation: Observation,
+  request: Request,
+  { manager, change, source }: ChangeForTool<HelmProposal>,
+) {
   const { running, typedValues } = observation.situation
   const isSwitch = change.verb === 'take over'
   const values = withSettings(withoutPasswords(typedValues), [
@@ -84,15 +92,14 @@ function* settingsOfSwitch({ situation, trial }: Observation, { tool }: Manager,
 
 /** The chart names the images of its own version, unless the values pin others. */
 function imageValuesToRemove({ situation }: Observation, isSwitch: boolean, { original }: Source): string[] {
-  const { release, installedValues, running } = situation
+  const { installedValues, running } = situation
   const isImported = containerOf(podOf(running!.main))?.image?.startsWith(`${NO_REGISTRY}/`)
   const fields = ['tag']
   // The lines name a mirror themselves, and one for our own chart stays.
   if (isImported || (isSwitch && original === undefined)) fields.push('repository')
   if (isSwitch) fields.push('registry')
   if (isImported) fields.push('pullPolicy')
-  const areKnown = release !== undefined && !release.isSubchart
-  if (!areKnown)
+  if (!hasValuesOfRelease(situation))
     return [`If your values have these under controller.image and speaker.image, remove them: ${fields.join(', ')}.`]
   const paths = IMAGES.flatMap(name => {
     const image: Record<string, unknown> = installedValues[name as 'controller' | 'speaker']?.image ?? {}
@@ -107,7 +114,11 @@ function withoutPasswords(values: Values): Values {
   return JSON.parse(JSON.stringify(values, hidden))
 }
 
-function forManifests({ situation }: Observation, { product }: Request, { change, source }: Wish<ManifestProposal>) {
+function forManifests(
+  { situation }: Observation,
+  { product }: Request,
+  { change, source }: ChangeForTool<ManifestProposal>,
+) {
   const { bgpMode, images: present } = situation.running!
   const { registry, original } = source
   const flavour = bgpMode === 'native' && change.values.highAvailability ? 'native-high-availability' : bgpMode

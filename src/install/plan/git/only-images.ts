@@ -65,7 +65,11 @@ function imageValues(images: Images): string[] {
 
 function forChart(images: Images, version: string | undefined): string[] {
   const upgrade = version ? ["# The chart's version:", `version: ${version}`, '---'] : []
-  return [...upgrade, `# In the chart's values: ${GUIDE}`, ...imageValues(images)]
+  return [
+    ...upgrade,
+    `# In the chart's values, or under metallb in those of a parent chart: ${GUIDE}`,
+    ...imageValues(images),
+  ]
 }
 
 function forK0s({ release }: Running, images: Images, version: string | undefined): string[] {

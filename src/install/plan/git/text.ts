@@ -1,5 +1,4 @@
 /** The answer for an installation that this command may not change: what to put into Git, and what that would harm. */
-
 import { TOLERANT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
 import { linesFor, shellLine } from '../../command-lines.ts'
 import { type Finding, formatFinding, isError } from '../../finding.ts'
@@ -10,7 +9,7 @@ import { hasOurPods } from '../../running.ts'
 import { needsRegistry } from '../checks.ts'
 import { chooseImages } from '../delivery.ts'
 import { misfitOf } from '../manifests.ts'
-import type { Observation } from '../observation.ts'
+import { hasValuesOfRelease, type Observation, type Tool } from '../observation.ts'
 import { changeLines, type Source, sourceOf } from './change-lines.ts'
 import { adviceFor, forOperator } from './only-images.ts'
 import type { GitProposal } from './proposal.ts'
@@ -18,12 +17,14 @@ import type { GitProposal } from './proposal.ts'
 type Paragraph = readonly string[]
 
 /** Removing the entry is the usual way to replace it, and here that would be an outage. */
-const WARNINGS: Readonly<Partial<Record<string, string>>> = {
+const WARNINGS: Readonly<Partial<Record<Tool, string>>> = {
   Talos: "Do not remove MetalLB's entry before the new one is there: Talos would delete its CRDs, and so all pools.",
   k0s: "Do not remove or rename MetalLB's entry: k0s would uninstall the release, which deletes all pools.",
 }
 
-const WITHOUT_OUR_PODS = `That leaves out high availability: a failover takes ${TOLERANT_DETECTION_MS / 1000} s, and a dead node's Pods get traffic for about 45 s.`
+const LEFT_OUT_WITH_ONLY_IMAGES =
+  `That leaves out high availability: a failover takes ${TOLERANT_DETECTION_MS / 1000} s, ` +
+  "and a dead node's Pods get traffic for about 45 s."
 
 export function textForGit(
   observation: Observation,
@@ -34,16 +35,11 @@ export function textForGit(
   const { manager, change, images } = proposal
   const running = observation.situation.running!
   const source = sourceOf(request, images)
-  const misfit = manager.tool !== 'operator' && change === undefined && misfitOf(request.product, running)
   const paragraphs = [
     [`${manager.reason}, so this command leaves it alone.`],
     change ? publishing(request, source) : [],
     findings.map(formatFinding),
-    [
-      ...(findings.some(isError) ? ['Change nothing until these errors are gone.'] : []),
-      ...(misfit ? [`Our manifests cannot replace yours, because ${misfit}.`] : []),
-      ...[WARNINGS[manager.tool ?? '']].filter(warning => warning !== undefined),
-    ],
+    cautions(observation, request, proposal, findings),
     ...(change ? changeLines(observation, request, { manager, change, source }) : []),
     ...(hasOurPods(running) && change ? [] : onlyImages(observation, request, proposal)),
     afterwards(observation, request, proposal),
@@ -52,6 +48,23 @@ export function textForGit(
     .filter(lines => lines.length > 0)
     .map(lines => lines.join('\n'))
     .join('\n\n')
+}
+
+function cautions(
+  { situation }: Observation,
+  { product }: Request,
+  { manager, change }: GitProposal,
+  findings: readonly Finding[],
+): Paragraph {
+  const { tool } = manager
+  const lines: string[] = []
+  if (findings.some(isError)) lines.push('Change nothing until these errors are gone.')
+  if (change?.way === 'helm' && !hasValuesOfRelease(situation))
+    lines.push('Your values could not be read, so the checks have used what the running Pods show of them.')
+  if (change === undefined && tool !== 'operator')
+    lines.push(`Our manifests cannot replace yours, because ${misfitOf(product, situation.running!)}.`)
+  if (tool && WARNINGS[tool]) lines.push(WARNINGS[tool])
+  return lines
 }
 
 /** A tool takes the chart and the images from a registry. */
@@ -87,7 +100,8 @@ function onlyImages({ situation }: Observation, request: Request, { manager, cha
 
   const { remarks, yaml } = adviceFor(situation.running!, images, manager.tool)
   const intro = `${change ? 'The second way replaces' : 'You can replace'} only the images.`
-  return [[`${intro} ${WITHOUT_OUR_PODS}`, ...importing, ...remarks], yaml]
+  const leftOut = hasOurPods(situation.running!) ? [] : [LEFT_OUT_WITH_ONLY_IMAGES]
+  return [[intro, ...leftOut, ...importing, ...remarks], yaml]
 }
 
 function afterwards({ situation, trial }: Observation, request: Request, { change }: GitProposal): Paragraph {
