@@ -16,6 +16,7 @@ import {
 } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent, install, startRouter } from '../../framework/kubernetes/installation.ts'
+import { sh } from '../../framework/lab/commands.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { CONNECT_INTERVAL_MS, NewConnections } from '../../framework/traffic/new-connections.ts'
 import { until } from '../../framework/until.ts'
@@ -160,6 +161,9 @@ describe('the forecast for a dead node', () => {
   before(async () => {
     await install('native')
     await kubectl('label', 'nodes', '--overwrite', WORKER, 'node3', 'worker=true')
+    // Linux skips a next hop whose ARP entry has failed, which would end the outage before the hold time, by chance.
+    for (const { address, mac } of plan.nodes)
+      await sh(router, `ip neighbor replace ${address} lladdr ${mac} dev eth0 nud permanent`)
     frr = await startRouter()
     await configure(MANIFEST)
   })
@@ -202,6 +206,6 @@ describe('the forecast for a dead node', () => {
   test('high availability with 4 s of detection', async t => {
     const flag = { op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--failure-detection-time=4s' }
     await kubectl('patch', 'daemonset/speaker', '--type=json', `--patch=${JSON.stringify([flag])}`)
-    await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'some, about 5 s' })
+    await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'all, about 4 s' })
   })
 })

@@ -197,7 +197,7 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['unready addresses', { ...REMOVAL, spec: { publishNotReadyAddresses: true } }, `n2 some ${ENDLESS}`, /publish/],
 
   ['node agents', { ...AGENTS, pods: NODES }, 'n2 all about 1 s', /address moves/],
-  ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 some about 5 s', /agents avoid.*400ms$/],
+  ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 all about 4 s', /address moves.*400ms$/],
   ['node agents with IPVS', { agents: 'ipvs' }, 'n2 some about 50 s', /turn on highAvailability$/],
   ['IPVS and a Pod on the server', { ...IPVS, pods: NODES }, `n1 some ${ENDLESS}`, /control plane on 3 nodes$/],
   ['node agents without a report', { agents: 'nothing' }, 'n2 some not known', /whether the node agents/],

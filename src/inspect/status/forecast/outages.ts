@@ -110,7 +110,8 @@ function untilRouteIsDropped(node: string, service: ServiceFacts, facts: Facts):
 function untilPodsAreAvoided(node: string, service: ServiceFacts, facts: Facts): Delay {
   const { protections, detection } = facts
   const avoidance = protections.get('avoidDeadNodes')!
-  const verdictMs = detection.ms + CONNECT_MS
+  // Speakers probe the node from its first silence on, so a longer detection time includes the probe.
+  const verdictMs = Math.max(detection.ms, DEFAULT_DETECTION_MS + CONNECT_MS)
   const bySpeakers = { isUnknown: detection.unknown !== undefined, fix: fasterDetection(facts) }
   const doubt = detection.unknown === undefined ? '' : `, and ${detection.unknown}`
   // A client that session affinity has bound to a dead Pod stays with it.
