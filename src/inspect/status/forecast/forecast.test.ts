@@ -313,6 +313,13 @@ test('a cluster of one node gets one sentence', () => {
   })
 })
 
+test('without speakers another program announces, so nothing is known', () => {
+  const nodes = NODES.map(name => object('v1', 'Node', { name }))
+  const objects = [...nodes, daemon('controller', 'n1'), pool('lan', ['192.0.2.0/24']), service('web', '192.0.2.10')]
+  const observed = { cluster: clusterOf(objects, namespace), clues: { workloads: { speaker: 'none' as const } } }
+  assert.match(forecastOf(observed, rowsOf(observed, {}), OPTIONS).summary, /^not known for 1 Service;/)
+})
+
 test('Pods are read only for Services without a second node, and for at most 100', async () => {
   const names = Array.from({ length: 150 }, (_, index) => `single-${index}`)
   const cluster = clusterWith({ more: names.flatMap(name => [service(name), podsOn(name, ['n3'])]) })

@@ -4,6 +4,7 @@ import { counted } from '../../../core/text/words.ts'
 import { CONFIGURATION_KINDS } from '../../diagnose/index.ts'
 import type { ExplainOptions } from '../../explain/index.ts'
 import { areUnread, parsedConfig } from '../../source/index.ts'
+import { isControllerOnly } from '../controller-only.ts'
 import type { Observed, Rows } from '../observed.ts'
 import { areAnnouncersKnown, type ServiceRow } from '../services.ts'
 import { Facts } from './facts.ts'
@@ -56,6 +57,7 @@ export function forecastOf(
 function factsOf(observed: Observed, sessions: Rows['sessions'], options: ExplainOptions): Facts | string {
   const { cluster } = observed
   if (areUnread(cluster, ...CONFIGURATION_KINDS)) return 'the configuration was not read'
+  if (isControllerOnly(observed)) return 'MetalLB has no speakers, and only assigns the address'
   if (!cluster.snapshot.nodes?.length) return 'the Nodes were not read'
   const parsed = parsedConfig(cluster.snapshot)
   return 'config' in parsed ? new Facts(observed, parsed.config, sessions, options) : 'the configuration is not valid'
