@@ -143,6 +143,13 @@ async function run({ description, main }: Program, args: string[]): Promise<numb
   return EXIT.ok
 }
 
+/** How long work that a command has left may go on after its end. */
+const EXIT_DELAY_MS = 500
+
+function exitWhenFlushed(): void {
+  process.stdout.write('', () => process.stderr.write('', () => process.exit()))
+}
+
 /** A closed pipe, as with `| head`, ends the program without an error. */
 for (const stream of [process.stdout, process.stderr])
   stream.on('error', (error: NodeJS.ErrnoException) => {
@@ -152,4 +159,6 @@ for (const stream of [process.stdout, process.stderr])
 
 main(process.argv.slice(2)).then(code => {
   process.exitCode = code
+  // A query of a dead node's speaker that the command has given up would keep the process for its 10 s of timeout.
+  setTimeout(exitWhenFlushed, EXIT_DELAY_MS).unref()
 })

@@ -30,13 +30,13 @@ const options = { hash: sha256 }
 const HEALTHY = aReport({ subnets: ['192.0.2.0/24'] })
 const OWNER = announcement('ServiceL2Status', 'web', 'n1')
 
-/** n1 announces web. Only the speaker on n2 answers. */
+/** n1 announces web. Only the speaker on n2 answers, as beside upstream's. */
 function clusterWith(objects: KubeObject[], n1: Partial<NodeReport> = {}, n2: Partial<NodeReport> = {}) {
   const live = new FakeLiveCluster([pod('controller', 'controller'), pool('lan', ['192.0.2.0/24']), advertisement])
   live.put(...['n1', 'n2'].flatMap(name => [node(name), speakerPod(name)]))
   live.put(service('web', '192.0.2.1'), slice('web', 'n1'), OWNER, ...objects)
   const view = aView('n2', { speaker: { reports: { n1: { ...HEALTHY, ...n1 }, n2: { ...HEALTHY, ...n2 } } } })
-  live.podAnswer = ({ name }) => (name === 'speaker-n2' ? view : undefined)
+  live.podAnswer = ({ name }) => (name === 'speaker-n2' ? view : Promise.reject(new KubeError('NOT_FOUND', '404')))
   return live
 }
 

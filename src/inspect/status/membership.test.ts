@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { KubeError } from '../../ports/index.ts'
 import { aView } from '../../testing/inspect/diagnosis.ts'
 import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import {
@@ -38,7 +39,8 @@ const failuresOf = ({ problems }: ClusterStatus) => problems.map(({ status, summ
 /** Only this speaker answers, as beside upstream's. */
 function refuse(live: FakeLiveCluster, name: string, members: string[], code: string, from: string): void {
   const view = { ...aView(name, { speaker: { members } }), refusedPackets: [{ protocol: 'memberlist', code, from }] }
-  live.podAnswer = server => (server.name === `speaker-${name}` ? view : undefined)
+  live.podAnswer = server =>
+    server.name === `speaker-${name}` ? view : Promise.reject(new KubeError('NOT_FOUND', '404'))
 }
 
 const DIFFERS =

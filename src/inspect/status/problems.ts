@@ -29,6 +29,7 @@ import { distinctRouters, type RouterRow, type SessionRow } from './routers.ts'
 import { serviceProblems } from './service-problems.ts'
 import { serviceWarnings } from './service-warnings.ts'
 import type { ServiceRow } from './services.ts'
+import { silentSpeakerProblems, withoutLostOwners } from './silent-speakers.ts'
 import { notKnown } from './unread.ts'
 import { usageText } from './usage-text.ts'
 
@@ -37,9 +38,11 @@ export const NEARLY_FULL_PERCENT = 90
 
 export function problemRows(observed: Observed, rows: Rows, options: ExplainOptions): ProblemRow[] {
   const byRouter = groupBy(rows.sessions, ({ router }) => router)
+  const silent = silentSpeakerProblems(observed)
   const found = [
     ...ofInstallation(observed, rows.services),
     ...memberProblems(observed),
+    ...silent,
     ...firewallProblems(observed),
     ...proxyProblems(observed),
     ...outdatedProblems(observed),
@@ -50,7 +53,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...serviceProblems(observed, rows.services, options),
     ...serviceWarnings(observed.cluster, rows.services),
     ...classProblems(observed, options),
-    ...ownerProblems(rows.services),
+    ...ownerProblems(withoutLostOwners(rows.services, silent)),
     ...partlyAnnounced(observed.cluster, rows.services, options),
     ...hostProblems(observed.cluster, rows.services),
     ...ndpProblems(observed, rows.services),
@@ -64,7 +67,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
 }
 
 function ofInstallation({ cluster, clues, answers }: Observed, services: readonly ServiceRow[]): Found[] {
-  // The permission to query speakers is optional, so their silence is no problem.
+  // Silence is judged in silent-speakers.ts, because `diagnose` also warns if the user may not query speakers.
   const answered = { views: answers?.views ?? [], silent: [] }
   const checks = checkCluster('installation', { cluster, clues, answers: answered, isLive: true })
   const causesFirst = checks.toSorted((a, b) => Number(a.isEffect === true) - Number(b.isEffect === true))

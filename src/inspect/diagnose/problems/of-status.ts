@@ -10,6 +10,7 @@ export const OF_STATUS = {
     problem('apiServerLost', GUIDE.running, 'the API server is unreachable, and the last known state is shown'),
     problem('notPermitted', GUIDE.permissions, 'the user may not list a kind'),
     problem('podsUnknown', GUIDE.running, 'the Pods of MetalLB are not known'),
+    problem('speakerLost', GUIDE.running, 'no other speaker hears one that Kubernetes still shows as ready'),
   ],
   allocation: [
     problem('noPool', GUIDE.address, 'there is no IPAddressPool'),
