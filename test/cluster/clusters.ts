@@ -110,6 +110,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'] },
   { name: 'test-command', nodes: 3, proxy: 'nftables', scenarios: ['test-command'] },
   { name: 'forecast', nodes: 3, proxy: 'nftables', scenarios: ['forecast'] },
+  { name: 'test-frr-k8s', nodes: 2, proxy: 'nftables', images: 'frr', scenarios: ['test-command-frr-k8s'] },
   { name: 'open', nodes: 3, proxy: 'nftables', scenarios: ['open-connections'] },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'] },
   { name: 'fail-back', nodes: 3, proxy: 'nftables', scenarios: ['no-fail-back'] },

@@ -6,8 +6,6 @@ import { PORT } from './objects.ts'
 export const INTERVAL_MS = 50
 /** TCP repeats a lost SYN after a second (RFC 6298 section 2.1), which would hide a short outage. */
 const NEW_CONNECTION_MS = 950
-/** An open connection survives the loss of some packets, so it gets the time to send them again. */
-const OPEN_CONNECTION_MS = 5000
 /** So many connections in a row must reach a node, which rules out that only some of several paths work. */
 const PROOF = 10
 const MAX_RESPONSE_LENGTH = 4096
@@ -133,17 +131,18 @@ export class OpenConnection {
   readonly #survival: Promise<boolean>
   #isEnding = false
 
-  /** Undefined if that node does not answer. */
-  static async through(node: string, target: Target): Promise<OpenConnection | undefined> {
+  /** Undefined if that node does not answer. The connection outlasts an outage of `limitMs`. */
+  static async through(node: string, target: Target, limitMs: number): Promise<OpenConnection | undefined> {
     const connection = new Connection(target)
-    if ((await connection.request(OPEN_CONNECTION_MS)) === node) return new OpenConnection(connection, target.clock)
+    if ((await connection.request(limitMs)) === node) return new OpenConnection(connection, target.clock, limitMs)
     connection.close()
     return undefined
   }
 
-  private constructor(connection: Connection, clock: Clock) {
+  private constructor(connection: Connection, clock: Clock, limitMs: number) {
     this.#connection = connection
-    this.#survival = this.#use(clock)
+    // TCP doubles its pause after each loss (RFC 6298 section 5.5), so an answer can take twice as long as the outage.
+    this.#survival = this.#use(clock, 2 * limitMs)
   }
 
   /** Sends a last request. */
@@ -156,10 +155,10 @@ export class OpenConnection {
     this.#connection.close()
   }
 
-  async #use(clock: Clock): Promise<boolean> {
+  async #use(clock: Clock, timeoutMs: number): Promise<boolean> {
     for (;;) {
       const isLast = this.#isEnding
-      if ((await this.#connection.request(OPEN_CONNECTION_MS)) === undefined) return false
+      if ((await this.#connection.request(timeoutMs)) === undefined) return false
       if (isLast) return true
       await sleep(clock, INTERVAL_MS)
     }

@@ -1,5 +1,6 @@
+export { areSpeakersSplit } from './members.ts'
 export { NAME, PORT } from './objects.ts'
-export { planTest, type TestPlan } from './plan.ts'
+export { defaultNamespace, planTest, type TestPlan } from './plan.ts'
 export type { NodeResult, TestResult } from './result.ts'
 export { runTest } from './run.ts'
 export { requirePermissions } from './temporary-service.ts'

@@ -53,7 +53,7 @@ export class Mover {
 
   async bringTo(node: string): Promise<Arrival> {
     const from = this.serving
-    const open = from && (await OpenConnection.through(from, this.#target))
+    const open = from && (await OpenConnection.through(from, this.#target, this.#limitMs))
     if (!open) {
       await this.#passEndpointTo(node)
       await this.#watch(node, async () => {})

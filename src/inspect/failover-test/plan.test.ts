@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../core/ip/index.ts'
+import { EXCLUDE_LABEL } from '../../core/kubernetes/service.ts'
+import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import { anObject, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { NotTested } from '../failed.ts'
-import { planTest, type TestRequest } from './plan.ts'
+import { defaultNamespace, planTest, type TestRequest } from './plan.ts'
 
 const NODES = ['n1', 'n2', 'n3']
 const METALLB = 'metallb.io/v1beta1'
@@ -22,14 +24,33 @@ function planOf(sketch: Partial<Sketch> = {}, request: Partial<TestRequest> = {}
 }
 
 test("each node gets a Pod with its speaker's image, and the pull secret only in MetalLB's namespace", () => {
-  const { pods, settings, usesBgp, leftOut } = planOf()
+  const { pods, settings, leftOut } = planOf()
   assert.deepEqual(
     pods,
     NODES.map(node => ({ node, image: `speaker:${node}`, imagePullSecrets: undefined })),
   )
-  assert.deepEqual([settings.pool, settings.family, usesBgp, leftOut], ['p', 'ipv4', false, []])
+  assert.deepEqual([settings.pool, settings.family, leftOut], ['p', 'ipv4', []])
   assert.deepEqual(planOf({}, { namespace: 'metallb-system' }).pods[0]!.imagePullSecrets, [{ name: 'login' }])
-  assert.equal(planOf({ mode: 'bgp' }).usesBgp, true)
+})
+
+test("the default namespace is MetalLB's if the speakers have a pull secret", async () => {
+  const withSecret = aPod('speaker', 'n1')
+  const withoutSecret = { ...withSecret, spec: { nodeName: 'n1' } }
+  assert.equal(await defaultNamespace(new FakeLiveCluster([withSecret]), 'shop'), 'metallb-system')
+  assert.equal(await defaultNamespace(new FakeLiveCluster([withoutSecret, aPod('controller', 'n1')]), 'shop'), 'shop')
+})
+
+test('only the advertisements that announce the address from a tested node are named', () => {
+  const layer2 = (name: string, spec: object) => anObject(METALLB, 'L2Advertisement', name, { spec })
+  const objects = [
+    aPool({ addresses: ['10.1.0.0/24'] }),
+    layer2('other-pool', { ipAddressPools: ['other'] }),
+    layer2('other-services', { serviceSelectors: [{ matchLabels: { app: 'web' } }] }),
+    layer2('other-nodes', { nodeSelectors: [{ matchLabels: { rack: 'b' } }] }),
+    anObject(METALLB, 'BGPAdvertisement', 'without-peer', { spec: {} }),
+  ]
+  assert.deepEqual(planOf({ objects }).advertisements, [{ kind: 'L2Advertisement', name: 'l2' }])
+  assert.deepEqual(planOf({ mode: 'bgp' }).advertisements, [{ kind: 'BGPAdvertisement', name: 'bgp' }])
 })
 
 test('a pool with only IPv6 needs no flag', () => {
@@ -105,6 +126,7 @@ const PENDING = anObject(
 const OWN_ADDRESS = anObject('v1', 'Node', 'n4', {
   status: { addresses: [{ type: 'InternalIP', address: '10.1.0.1' }] },
 })
+const EXCLUDED = anObject('v1', 'Node', 'a', {}, { labels: { [EXCLUDE_LABEL]: '' } })
 const AGGREGATE = anObject(METALLB, 'BGPAdvertisement', 'wide', { spec: { aggregationLength: 24 } })
 const BALANCED = { options: { ignoreExcludeLb: false, lbClass: '', balanced: true } }
 
@@ -116,9 +138,14 @@ const refusals: [Partial<Sketch>, Partial<TestRequest>, RegExp][] = [
   [{ objects: [SINGLE, OWN_ADDRESS] }, { pool: 'other' }, /would take 10.1.0.1, which node n4 uses/],
   [{ mode: 'bgp', objects: [AGGREGATE] }, {}, /pool p is advertised as 10.0.0.0\/24/],
   [{ view: BALANCED }, {}, /--balanced-placement/],
-  [{ view: { members: [] } }, {}, /^no node may announce the address: no live speaker/],
+  [
+    { objects: [EXCLUDED], view: { members: ['a'] } },
+    {},
+    /^no node may announce the address: a \(.*exclude-from-external-load-balancers'\); n1, n2, n3 \(no live speaker/,
+  ],
   [{}, { nodes: ['n9'] }, /^there is no node n9$/],
   [{ drained: ['n2'] }, { nodes: ['n1', 'n2'] }, /^node n2 may not announce the address: .*drain/],
+  [{ drained: ['n2'], view: { members: ['n1', 'n2'] } }, { nodes: NODES }, /^node n2 .*drain.*; node n3 .*no live/],
 ]
 for (const [sketch, request, message] of refusals)
   test(`the test is refused: ${message.source}`, () =>

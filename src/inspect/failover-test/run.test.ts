@@ -8,6 +8,7 @@ import type { Diagnosis } from '../diagnose/index.ts'
 import { NotTested } from '../failed.ts'
 import { ENDPOINT_LABEL, LIFETIME_S, NAME } from './objects.ts'
 import type { TestPlan } from './plan.ts'
+import type { Probed } from './pod-network.ts'
 import type { TestResult } from './result.ts'
 import { runTest } from './run.ts'
 
@@ -21,7 +22,13 @@ interface Network {
   readonly shouldKeepConnections?: boolean
   readonly usesBgp?: boolean
   readonly withoutImage?: readonly string[]
+  /** Whether the Pod network loses the packets of a node for the Pod on another. */
+  readonly loses?: (from: string, to: string) => boolean
+  /** The speakers of these nodes refuse probes. */
+  readonly refusing?: readonly string[]
 }
+
+const FIRST_RETRANSMISSION_MS = 200
 
 /** Kubernetes and a network in which the address follows the oldest endpoint. */
 function aWorld(network: Network = {}) {
@@ -55,16 +62,27 @@ function aWorld(network: Network = {}) {
     let isOpen = true
     const later = (event: () => void) => clock.after(1, () => isOpen && event())
     if (node !== undefined && endpoints.has(node) && !unreachable.includes(node)) later(events.connected)
-    const answer = () =>
-      route === node || network.keepsConnections
-        ? events.data(new TextEncoder().encode(`HTTP/1.1 200 OK\r\n\r\n${node}\n`))
-        : events.closed('reset')
+    const answer = (pauseMs = FIRST_RETRANSMISSION_MS) => {
+      if (!isOpen) return
+      if (!endpoints.has(route ?? '')) clock.after(pauseMs, () => answer(2 * pauseMs))
+      else if (route !== node && !network.keepsConnections) events.closed('reset')
+      else events.data(new TextEncoder().encode(`HTTP/1.1 200 OK\r\n\r\n${node}\n`))
+    }
     const destroy = () => {
       if (isOpen) openStreams--
       isOpen = false
     }
     openStreams++
     return { write: () => Boolean(later(answer)), destroy } as unknown as Stream
+  }
+
+  function probeFrom(node: string): Probed {
+    if (network.refusing?.includes(node)) return { node, state: new KubeError('FORBIDDEN', 'tests are off') }
+    const connections = [...endpoints].map(on => {
+      const outcome = on !== node && network.loses?.(node, on) ? { isOpen: false, why: 'no answer' } : { isOpen: true }
+      return { address: '10.244.0.1', port: 8080, to: 'endpoint' as const, on, ...outcome }
+    })
+    return { node, state: { connections } }
   }
 
   let interrupt = (_: Error) => {}
@@ -79,13 +97,14 @@ function aWorld(network: Network = {}) {
     interrupted,
     report: (step: string) => void steps.push(step),
     diagnose: async () => ({ subject: `endpoint on ${[...endpoints]}` }) as Diagnosis,
+    probe: async (_service: string, from: readonly string[]) => from.map(probeFrom),
   }
   const plan: TestPlan = {
     settings: { namespace: 'default', family: 'ipv4', pool: 'lan', lbClass: '' },
     requireSafe: () => {},
     pods: nodes.map(node => ({ node, image: 'speaker' })),
     leftOut: [],
-    usesBgp: network.usesBgp ?? false,
+    advertisements: [{ kind: network.usesBgp ? 'BGPAdvertisement' : 'L2Advertisement', name: 'lan' }],
     keepsConnections: () => network.shouldKeepConnections ?? false,
   }
 
@@ -117,7 +136,9 @@ test('every node gets the address from another one, and nothing is left', async 
     assert.ok(Math.abs(move!.failedMs - 500) <= 50, `${move!.failedMs} ms`)
     assert.equal(move!.hasKeptConnection, false)
   }
-  assert.equal(result.verdict.status, 'pass')
+  assert.ok(result.nodes.every(({ reachesOtherPods }) => reachesOtherPods))
+  const summary = 'Clients follow the address of L2Advertisement lan to all 3 tested nodes.'
+  assert.deepEqual(result.verdict, { status: 'pass', summary })
   assert.deepEqual(await world.objects(), [])
 })
 
@@ -130,16 +151,21 @@ const cases: [string, Network, rows: string[], verdict: RegExp][] = [
   ],
   ['the second is', { unreachable: ['n2'] }, ['n1 pass n3', 'n2 fail n1', 'n3 pass n1'], /^fail .* n2\./],
   ['the last is', { unreachable: ['n3'] }, ['n1 pass n2', 'n2 pass n1', 'n3 fail n1'], /^fail .* n3\./],
-  ['all are', { nodes: ['n1', 'n2'], unreachable: ['n1', 'n2'] }, ['n1 fail -', 'n2 fail -'], /^unknown .* no route/],
   ['clients follow after 8 s', { nodes: ['n1', 'n2'], lagMs: 8000 }, ['n1 unknown -', 'n2 fail n1'], /^fail /],
   ['routers do', { nodes: ['n1', 'n2'], lagMs: 8000, usesBgp: true }, ['n1 pass n2', 'n2 pass n1'], /^pass /],
   ['there is one node', { nodes: ['n1'] }, ['n1 unknown -'], /^unknown .* second node/],
-  ['a Pod does not start', { withoutImage: ['n2'] }, ['n1 pass n3', 'n2 unknown -', 'n3 pass n1'], /^unknown .* n2 /],
+  ['a Pod does not start', { withoutImage: ['n2'] }, ['n1 pass n3', 'n2 unknown -', 'n3 pass n1'], /^unknown .* n2\./],
   [
     'connections should be kept, and are',
     { nodes: ['n1', 'n2'], shouldKeepConnections: true, keepsConnections: true },
     ['n1 pass n2', 'n2 pass n1'],
     /^pass /,
+  ],
+  [
+    'a kept connection waits for a route that is away for 15 s',
+    { nodes: ['n1', 'n2'], shouldKeepConnections: true, keepsConnections: true, usesBgp: true, lagMs: 15_000 },
+    ['n1 pass n2', 'n2 pass n1'],
+    /^pass .* BGPAdvertisement lan /,
   ],
   [
     'connections should be kept, and break',
@@ -155,6 +181,66 @@ for (const [name, network, rows, verdict] of cases)
     assert.match(`${result.verdict.status} ${result.verdict.summary}`, verdict)
     for (const { node, status, diagnosis } of result.nodes)
       assert.equal(diagnosis?.subject, status === 'fail' ? `endpoint on ${node}` : undefined)
+  })
+
+test('if no node answers, only the first has a diagnosis', async () => {
+  const { nodes, verdict } = await aWorld({ unreachable: ['n1', 'n2', 'n3'] }).run()
+  assert.deepEqual(
+    nodes.map(({ status, diagnosis }) => `${status} ${diagnosis?.subject}`),
+    ['fail endpoint on n1', 'fail undefined', 'fail undefined'],
+  )
+  assert.match(`${verdict.status} ${verdict.summary}`, /^unknown .* no route/)
+})
+
+const between = (one: string, other: string) => (from: string, to: string) =>
+  [from, to].includes(one) && [from, to].includes(other)
+const cutOff = (node: string) => (from: string, to: string) => from === node || to === node
+
+const podNetworks: [string, Network, statuses: string, problem: RegExp][] = [
+  ['a node has no Pod network', { loses: cutOff('n2') }, 'pass fail pass', /Pod on n1, n3 \(no answer\)/],
+  ['its Pod does not start either', { loses: cutOff('n2'), withoutImage: ['n2'] }, 'pass fail pass', /Pod on n1, n3 /],
+  ['one path is broken', { loses: between('n2', 'n3') }, 'pass fail fail', /Pod on n3 /],
+  ['the only path is broken', { nodes: ['n1', 'n2'], loses: cutOff('n2') }, 'fail fail', /Pod on n1 /],
+  ['a speaker refuses the probe', { refusing: ['n2'] }, 'pass unknown pass', /not tested: tests are off$/],
+  ['it does so where the move fails', { refusing: ['n2'], unreachable: ['n2'] }, 'pass fail pass', /^new connections/],
+]
+for (const [name, network, statuses, problem] of podNetworks)
+  test(`the test of the Pod network if ${name}`, async () => {
+    const { nodes, verdict } = await aWorld(network).run()
+    assert.equal(nodes.map(({ status }) => status).join(' '), statuses)
+    assert.match(nodes[1]!.problem!, problem)
+    assert.equal(nodes[1]!.reachesOtherPods, network.refusing ? undefined : false)
+    assert.equal(verdict.status, nodes[1]!.status)
+  })
+
+test('one lost connection to a Pod fails no node', async () => {
+  let connections = 0
+  const { verdict } = await aWorld({ loses: () => connections++ === 0 }).run()
+  assert.equal(verdict.status, 'pass')
+})
+
+test('the test does not pass if no speaker has said whom it sees', async () => {
+  const world = aWorld()
+  Object.assign(world.plan, { whyMembersUnknown: 'forbidden' })
+  const { verdict } = await world.run()
+  assert.match(`${verdict.status} ${verdict.summary}`, /^unknown Clients follow .* see each other: forbidden$/)
+})
+
+const refusals: [KubeError, RegExp][] = [
+  [new KubeError('NOT_FOUND', 'namespaces "default" not found'), /^there is no namespace default: /],
+  [
+    new KubeError('FORBIDDEN', 'pods "x" is forbidden: exceeded quota: small, requested: pods=1, limited: pods=0'),
+    /^ResourceQuota default\/small does not admit the test's Pod: /,
+  ],
+]
+for (const [error, message] of refusals)
+  test(`a refusal of the API server gets one sentence: ${message.source}`, async () => {
+    const world = aWorld()
+    world.kube.fail = (verb, type) => {
+      if (verb === 'create' && type === pods) throw error
+    }
+    await assert.rejects(world.run(), { constructor: NotTested, message })
+    assert.deepEqual(await world.objects(), [])
   })
 
 test('the Job owns the other objects, and its deadline stays ahead of a long test', async () => {

@@ -11,6 +11,7 @@ import {
 } from '../../api/index.ts'
 import type { Address } from '../../core/ip/index.ts'
 import type { KubeObject, OwnerReference, ResourceType } from '../../core/kubernetes/object.ts'
+import type { Endpoint } from '../../core/kubernetes/service.ts'
 import { isAllowed, KubeError } from '../../ports/index.ts'
 import { complaintOf, whyIdle } from '../explain/index.ts'
 import { NotTested } from '../failed.ts'
@@ -58,6 +59,10 @@ export class TemporaryService {
     this.#namespace = plan.settings.namespace
   }
 
+  get key(): string {
+    return `${this.#namespace}/${NAME}`
+  }
+
   /** Returns the address, which no node announces yet. */
   async create(): Promise<Address> {
     const { settings, requireSafe } = this.#plan
@@ -90,15 +95,19 @@ export class TemporaryService {
 
   /** Resolves when the EndpointSlices show the change. */
   async setEndpoint(node: string, isEndpoint: boolean): Promise<void> {
-    const { kube } = this.#live
-    const namespace = this.#namespace
     const body = { metadata: { labels: { [ENDPOINT_LABEL]: isEndpoint ? 'true' : null } } }
-    await kube.patch(pods, { namespace, name: this.#podOn(node) }, { type: 'merge', body })
-    const hasChanged = await this.#poll(async () => {
-      const slices = await kube.list(endpointSlices, { namespace, labelSelector: `${SERVICE_NAME_LABEL}=${NAME}` })
-      return slices.flatMap(parseEndpoints).some(one => one.nodeName === node && one.canServe) === isEndpoint
-    })
+    await this.#live.kube.patch(pods, { namespace: this.#namespace, name: this.#podOn(node) }, { type: 'merge', body })
+    const hasChanged = await this.#poll(
+      async () => (await this.endpoints()).some(({ nodeName }) => nodeName === node) === isEndpoint,
+    )
     if (!hasChanged) throw new NotTested(`Kubernetes has not changed the test's endpoint on ${node}`)
+  }
+
+  /** Those that can serve. */
+  async endpoints(): Promise<Endpoint[]> {
+    const query = { namespace: this.#namespace, labelSelector: `${SERVICE_NAME_LABEL}=${NAME}` }
+    const slices = await this.#live.kube.list(endpointSlices, query)
+    return slices.flatMap(parseEndpoints).filter(({ canServe }) => canServe)
   }
 
   /** Puts off the time at which Kubernetes deletes the objects. */
@@ -127,11 +136,28 @@ export class TemporaryService {
   async #create<T extends KubeObject>(type: ResourceType<T>, wanted: T): Promise<T> {
     const metadata = { ...wanted.metadata, ...(this.#owner && { ownerReferences: [this.#owner] }) }
     const object = await this.#live.kube.create(type, { ...wanted, metadata }).catch(error => {
-      if (error.code !== 'ALREADY_EXISTS') throw error
-      const existing = `${type.kind} ${this.#namespace}/${metadata.name} exists`
-      throw new NotTested(`${existing}: another test runs, or was killed in the last ${LIFETIME_S / 60} minutes`)
+      const why = whyNotCreated(error, type.kind, this.#namespace, metadata.name)
+      throw why === undefined ? error : new NotTested(why)
     })
     this.#created.unshift({ type, object })
     return object
   }
+}
+
+/** Undefined if the API server's own message has to do. */
+function whyNotCreated(
+  { code, message }: KubeError,
+  kind: string,
+  namespace: string,
+  name: string,
+): string | undefined {
+  if (code === 'ALREADY_EXISTS') {
+    const existing = `${kind} ${namespace}/${name} exists`
+    return `${existing}: another test runs, or was killed in the last ${LIFETIME_S / 60} minutes`
+  }
+  if (code === 'NOT_FOUND') return `there is no namespace ${namespace}: name another with -n`
+  // The API server gives a quota no reason of its own, so only the text tells it from a missing permission.
+  const quota = /(?:exceeded|failed) quota: ([\w.-]+)/.exec(message)?.[1]
+  if (quota === undefined) return undefined
+  return `ResourceQuota ${namespace}/${quota} does not admit the test's ${kind}: name another namespace with -n`
 }

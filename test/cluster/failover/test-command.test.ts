@@ -6,9 +6,12 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { resultText } from '../../../src/apps/cli/failover-test/text.ts'
+import type { Shown } from '../../../src/apps/cli/status/text.ts'
+import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
 import type { TestResult } from '../../../src/inspect/failover-test/index.ts'
+import type { Forecast } from '../../../src/inspect/status/index.ts'
 import type { Host } from '../../../src/lab/index.ts'
-import { dropFrames } from '../../framework/faults/network.ts'
+import { dropFrames, setTable } from '../../framework/faults/network.ts'
 import {
   addressesOf,
   apply,
@@ -16,12 +19,15 @@ import {
   configure,
   dir,
   kubectl,
+  metallbctl,
+  NAMESPACE,
   node,
   owner,
   plan,
   reach,
   router,
 } from '../../framework/kubernetes/cluster.ts'
+import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyComponent, install } from '../../framework/kubernetes/installation.ts'
 import { sh, sysctl } from '../../framework/lab/commands.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
@@ -40,12 +46,24 @@ kind: Namespace
 metadata: { name: restricted, labels: { pod-security.kubernetes.io/enforce: restricted } }
 ---
 { apiVersion: v1, kind: Namespace, metadata: { name: killed } }
+---
+{ apiVersion: v1, kind: Namespace, metadata: { name: small } }
+---
+apiVersion: v1
+kind: ResourceQuota
+metadata: { name: quota, namespace: small }
+spec: { hard: { services.loadbalancers: 0 } }
 ---`
+
+const CLOSED_PORTS =
+  'chain input { type filter hook input priority 0; meta l4proto { tcp, udp } th dport { 7946, 7947 } drop; }'
 
 const objectsIn = (namespace: string) =>
   kubectl('get', 'jobs,services,pods,endpointslices', `--namespace=${namespace}`, '--output=name')
 
-async function testFrom(t: TestContext, machine: Host, ...args: string[]): Promise<TestResult & { code: number }> {
+type Tested = TestResult & Pick<Shown, 'ifNodeDies'> & { code: number; failover: Forecast['services'] }
+
+async function testFrom(t: TestContext, machine: Host, ...args: string[]): Promise<Tested> {
   const began = Date.now()
   const { code, stdout, stderr } = await machine.exec([...COMMAND, '--yes', '-n', 'restricted', '-o', 'json', ...args])
   const result = JSON.parse(stdout)
@@ -63,6 +81,20 @@ async function refuses(machine: Host, args: readonly string[], exitCode: number,
   assert.match(stderr.trimEnd().split('\n').at(-1)!, sentence)
   assert.equal(code, exitCode)
   assert.equal(await objectsIn('restricted'), '')
+}
+
+async function statusOfCluster(): Promise<Shown> {
+  return JSON.parse((await metallbctl('status', '-o', 'json')).stdout)
+}
+
+async function setSpeakerPorts(names: readonly string[], state: 'open' | 'closed'): Promise<void> {
+  for (const name of names) await setTable(node(name), 'speaker-ports', state === 'open' ? [] : [CLOSED_PORTS])
+  // A node with closed ports still reaches open ones by TCP, so its own speaker misses nobody unless all are closed.
+  const missing = names.length === NODES.length ? NODES.length : NODES.length - names.length
+  await until(async () => {
+    const unseen = (await statusOfCluster()).problems.filter(({ code }) => code === 'membersUnseen')
+    return unseen.length === (state === 'open' ? 0 : missing)
+  }, `the speakers to notice the ${state} ports`)
 }
 
 async function startUntilMoving(namespace: string): Promise<ChildProcess> {
@@ -86,6 +118,9 @@ function passesHealthyNetworks(keepsConnections: boolean): void {
         assert.equal(statusesOf(result), 'node1 pass, node2 pass, node3 pass')
         assert.equal(result.code, 0)
         assert.equal(result.address.includes(':'), name === 'IPv6')
+        const advertisement = name === 'BGP' ? 'BGPAdvertisement bgp' : 'L2Advertisement lan'
+        assert.equal(result.verdict.summary, `Clients follow the address of ${advertisement} to all 3 tested nodes.`)
+        assert.ok(result.nodes.every(({ reachesOtherPods }) => reachesOtherPods))
         const kept = result.nodes.map(({ move }) => move!.hasKeptConnection)
         assert.deepEqual(kept, Array(3).fill(keepsConnections))
       })
@@ -110,7 +145,7 @@ before(async () => {
 after(() => frr?.stop())
 
 describe('without high availability', () => {
-  // The last test of the file sees that the objects are gone.
+  // A later test sees that the objects are gone.
   test('a killed command leaves its objects, and a second run says so', async () => {
     const child = await startUntilMoving('killed')
     child.kill('SIGKILL')
@@ -145,6 +180,39 @@ describe('without high availability', () => {
     await refuses(client, ['--yes', `--kubeconfig=${file}`], 4, sentence)
   })
 
+  test('a missing namespace and a quota get one sentence', async () => {
+    await refuses(client, ['--yes', '-n', 'absent'], 2, /^metallbctl test: there is no namespace absent: [^:]*$/)
+    const sentence = /^metallbctl test: ResourceQuota small\/quota does not admit the test's Service: [^:]*$/
+    await refuses(client, ['--yes', '-n', 'small'], 2, sentence)
+    await until(async () => (await objectsIn('small')) === '', 'the Job to be gone')
+  })
+
+  test('it fails at a node that has no route to the Pods of the others', async t => {
+    const others = plan.nodes.filter(({ name }) => name !== 'node2')
+    const routes = others.map(({ podCidr, address }) => `${podCidr} via ${address}`)
+    const change = (verb: string) => sh(node('node2'), routes.map(route => `ip route ${verb} ${route}`).join('; '))
+    t.after(() => change('add'))
+    await change('delete')
+    const result = await testFrom(t, client)
+    assert.equal(statusesOf(result), 'node1 pass, node2 fail, node3 pass')
+    assert.match(result.nodes[1]!.problem!, /^the node does not reach the test's Pod on node1, node3 /)
+    assert.deepEqual([result.nodes[1]!.hasServed, result.code], [true, 1])
+  })
+
+  for (const closed of [['node2'], NODES])
+    test(`with the speakers' ports closed at ${closed}, it prints what status says`, async t => {
+      t.after(() => kubectl('label', 'node', 'node1', `${EXCLUDE_LABEL}-`))
+      t.after(() => setSpeakerPorts(closed, 'open'))
+      await kubectl('label', 'node', 'node1', `${EXCLUDE_LABEL}=`)
+      await setSpeakerPorts(closed, 'closed')
+      const { code, stdout, stderr } = await client.exec([...COMMAND, '--yes', '-n', 'restricted', '-o', 'json'])
+      t.diagnostic(stderr)
+      assert.match(`${code} ${stderr}`, /^1 metallbctl test: the speakers do not all see each other/)
+      assert.match(stderr, /The speaker on node1 does not see those on node2.*\n +Next: .*7946/)
+      const ofStatus = (await statusOfCluster()).problems.filter(({ part }) => part === 'speakers')
+      assert.deepEqual(JSON.parse(stdout).problems, ofStatus)
+    })
+
   test('it fails at a standby node whose port does not reach the client', async t => {
     t.after(() => dropFrames(plan, []))
     await dropFrames(plan, [
@@ -171,7 +239,8 @@ describe('without high availability', () => {
     const behind = await clientBehindRouter(plan)
     t.after(() => sh(behind, 'ip route delete unreachable 192.168.10.192/26'))
     await sh(behind, 'ip route add unreachable 192.168.10.192/26')
-    const { code, verdict } = await testFrom(t, behind, 'node1')
+    const { code, verdict, nodes } = await testFrom(t, behind, 'node1', 'node2')
+    assert.equal(nodes.filter(({ diagnosis }) => diagnosis).length, 1)
     assert.match(`${code} ${verdict.summary}`, /^2 No node answered, so this machine may have no route/)
   })
 
@@ -189,11 +258,25 @@ describe('without high availability', () => {
 
 describe('with high availability', () => {
   before(async () => {
+    // The speakers' new Pods get the pull secret of their ServiceAccount.
+    await kubectl('patch', 'serviceaccount', 'speaker', '--patch', '{ "imagePullSecrets": [{ "name": "login" }] }')
     await applyComponent('high-availability')
     await isRoutedTo(frr, 'bgp', NODES)
   })
 
   passesHealthyNetworks(true)
+
+  test("it runs in MetalLB's namespace if the speakers have a pull secret", async t => {
+    const config = JSON.parse(await kubectl('config', 'view', '--raw', '--output=json'))
+    config.contexts[0].context.namespace = 'small'
+    const file = join(dir, 'small.kubeconfig')
+    writeFileSync(file, JSON.stringify(config), { mode: 0o600 })
+    const { code, stdout, stderr } = await client.exec([...COMMAND, '--yes', `--kubeconfig=${file}`, 'node1', 'node2'])
+    t.diagnostic(stderr + stdout)
+    assert.match(stderr, new RegExp(`in namespace ${NAMESPACE}, which has the speakers' pull secret`))
+    assert.match(stdout, /^Clients follow the address .*\n\nIf a node dies: \d Services lose new connections /m)
+    assert.equal(code, 0)
+  })
 
   test('it fails at the node whose port filters source addresses', async t => {
     const lan = { netns: plan.switch }
@@ -210,4 +293,23 @@ describe('with high availability', () => {
 
 test("Kubernetes removes a killed command's objects by itself", async () => {
   await until(async () => (await objectsIn('killed')) === '', 'the objects to be gone')
+})
+
+test('its forecast is that of status, and does not count its own Service', async t => {
+  const { failover, ifNodeDies } = await testFrom(t, client, 'node1', 'node2')
+  assert.deepEqual(
+    failover.map(({ id }) => id).filter(id => id !== 'default/holder'),
+    ['default/bgp', 'default/lan'],
+  )
+  assert.equal(ifNodeDies, (await statusOfCluster()).ifNodeDies)
+})
+
+test('status names a node that is cut off, while Kubernetes still shows it as ready', async t => {
+  t.after(() => faults.repairAll())
+  await faults.inject('link-down', 'node3')
+  const began = Date.now()
+  const { code, stdout } = await metallbctl('status')
+  t.diagnostic(`${stdout}after ${Date.now() - began} ms`)
+  assert.match(stdout, /^✗ The speaker on node3 is silent: the others do not hear it/m)
+  assert.equal(code, 1)
 })

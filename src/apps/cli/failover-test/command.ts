@@ -6,10 +6,17 @@ import { sourceFor } from '../../../adapters/system/udp.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import { connectAsClient, type Diagnosis, diagnoseService, gatherAbout } from '../../../inspect/diagnose/index.ts'
 import type { ExplainOptions } from '../../../inspect/explain/index.ts'
-import { NotTested } from '../../../inspect/failed.ts'
-import { planTest, requirePermissions, runTest } from '../../../inspect/failover-test/index.ts'
+import { Failed, NotTested } from '../../../inspect/failed.ts'
+import {
+  areSpeakersSplit,
+  defaultNamespace,
+  planTest,
+  requirePermissions,
+  runTest,
+} from '../../../inspect/failover-test/index.ts'
 import { readFacts, type Situation, situationOf } from '../../../inspect/maintenance/index.ts'
-import { type LiveCluster, tried } from '../../../inspect/source/index.ts'
+import { type LiveCluster, podsOf, tried } from '../../../inspect/source/index.ts'
+import { forecastOf, statusOf } from '../../../inspect/status/index.ts'
 import type { Command, Flags } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'
 import { thisMachine } from '../diagnose/command.ts'
@@ -18,7 +25,8 @@ import { documentOf, interruption } from '../listing.ts'
 import { exitCodeFor, printReport } from '../report.ts'
 import { runCommand } from '../run-command.ts'
 import { CLUSTER, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
-import { planText, resultText } from './text.ts'
+import { liveSource } from '../source.ts'
+import { forecastText, planText, resultText, splitText } from './text.ts'
 
 const FLAGS = {
   pool: { type: 'string', value: 'NAME', help: 'pool of the address (default: as for any Service of the namespace)' },
@@ -27,7 +35,7 @@ const FLAGS = {
     type: 'string',
     short: 'n',
     value: 'NAME',
-    help: "namespace of the temporary Service (default: the context's)",
+    help: "namespace of the temporary Service (default: the context's; MetalLB's if speakers have a pull secret)",
   },
   yes: { type: 'boolean', short: 'y', default: false, help: 'do not ask before creating the Service and its Pods' },
   ...INSTALLATION,
@@ -44,11 +52,17 @@ export const TEST: Command<typeof FLAGS> = {
   flags: FLAGS,
   async run({ values, positionals }) {
     const live = await openInstallation(values, values['metallb-namespace'])
-    const namespace = values.namespace ?? live.access.namespace ?? 'default'
+    const namespace = values.namespace ?? (await defaultNamespace(live, live.access.namespace ?? 'default'))
     const options = decisionOptions({})
     await requirePermissions(live, namespace)
-    const situation = situationOf(await readFacts(live), options)
+    const [facts, observed] = await Promise.all([readFacts(live), liveSource(live).observe({})])
+    const situation = situationOf(facts, options)
+    const status = statusOf(observed, options)
     requireOutsideCluster(situation)
+    if (areSpeakersSplit(facts)) {
+      const problems = status.problems.filter(({ part }) => part === 'speakers')
+      throw new Failed(splitText(problems), { problems })
+    }
     const family = values.ipv6 ? 'ipv6' : undefined
     const plan = planTest(situation, { namespace, pool: values.pool, family, nodes: positionals })
 
@@ -64,10 +78,18 @@ export const TEST: Command<typeof FLAGS> = {
       interrupted: whenInterrupted(),
       report: (step: string) => printError(`${step} …\n`),
       diagnose: (key: string, address: Address) => tried(diagnose(live, key, address, options)),
+      probe: (service: string, nodes: readonly string[], endpoints: readonly string[]) => {
+        const pods = podsOf('speaker', facts.cluster.pods).filter(({ spec }) => nodes.includes(spec?.nodeName ?? ''))
+        return live.speakers.probeService(pods, { service, connect: 'endpoint', endpoints: endpoints.join() })
+      },
     }
     const result = await runTest(host, plan)
-    const text = resultText(result, { width: process.stdout.columns })
-    return printReport({ text, json: documentOf(result, 'json'), exitCode: exitCodeFor(result.verdict) }, values.output)
+    const layout = { width: process.stdout.columns }
+    // The cluster was read before the test, so the forecast does not count the test's own Service.
+    const forecast = forecastOf(observed, status, options)
+    const text = resultText(result, layout) + forecastText(forecast, layout)
+    const json = documentOf({ ...result, ifNodeDies: forecast.summary, failover: forecast.services }, 'json')
+    return printReport({ text, json, exitCode: exitCodeFor(result.verdict) }, values.output)
   },
 }
 
