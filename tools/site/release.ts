@@ -32,6 +32,7 @@ export function rewritesFor({ registry, url }: Release): Rewrite[] {
     // Steps that only a clone needs
     [/(?<=^## Images\n\n).*?(?=\n\n## )/gms, `The images of this release are ${images}, for amd64 and arm64.`],
     [/\[push the images\]\(install\.md#images\), and |push the new \[images\]\(install\.md#images\), and /g, ''],
+    [/\[Publish a release\]\(install\.md#images\) to your registry, and let /g, 'Let '],
     [/the chart that \[`npm run release`\].*/g, 'the chart of this release.'],
     [/npm install --global "git\+file.*\n```\n\n.*/g, `${installPackage}\n\`\`\``],
     // Commands. The guide to installing shows those for a clone beside those for a release.

@@ -1,4 +1,4 @@
-/** `metallb configure`, which the chart runs in a Job. It prints plain lines, because users read them, and the installer shows them. */
+/** `metallb configure`, which the chart runs in a Job. It prints plain lines, because users read its log. */
 import { Connection, CredentialsError, KubeClient, loadAccess } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { systemRandom } from '../../adapters/system/random.ts'

@@ -118,7 +118,8 @@ function speakersText(cluster: Cluster, { nodes }: Rows, problems: readonly Prob
   const placed = podsOf('speaker', cluster.pods).flatMap(({ spec }) => spec?.nodeName ?? [])
   const wanted = new Set([...placed, ...problems.flatMap(problem => problem.nodes)])
   const { absent } = membersOf(cluster)
-  const ready = new Set(placed.filter(node => !absent.has(node)))
+  const lost = problems.flatMap(problem => (problem.code === 'speakerLost' ? problem.nodes : []))
+  const ready = new Set(placed.filter(node => !absent.has(node) && !lost.includes(node)))
   const drained = nodes.filter(({ state }) => state === 'drained').length
   return [`${ready.size}/${wanted.size} ready`, drained > 0 && `${drained} drained`]
 }

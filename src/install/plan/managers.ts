@@ -88,7 +88,7 @@ export function managerOf(running: Running, others: readonly KubeObject[]): Mana
   return managerOfRelease(running, others)
 }
 
-/** Argo CD tracks an object by an annotation or a label. Outside its own namespace, an Application is NAMESPACE_NAME. */
+/** Argo CD tracks an object by an annotation or a label. An Application of another namespace is NAMESPACE_NAME. */
 function applicationOf({ main }: Running, others: readonly KubeObject[]): KubeObject | undefined {
   const { labels = {}, annotations = {} } = main.metadata
   const tracked =

@@ -54,8 +54,8 @@ export function checkRoom({ situation, trial }: Observation): Finding[] {
 }
 
 /**
- * Helm and other tools replace the Pods of all workloads at once. A controller that waits for room then takes that of an
- * old speaker, and the new speaker preempts another Pod. So such an update needs room for one more controller.
+ * Helm and other tools replace the Pods of all workloads at once. A controller that waits for room then takes that of
+ * an old speaker, and the new speaker preempts another Pod. So such an update needs room for one more controller.
  */
 function shortagesInUpdate({ state, running, manager }: Situation, demands: readonly Demand[]): string[] {
   if (running === undefined || (running.release === undefined && manager === undefined)) return []

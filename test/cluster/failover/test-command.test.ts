@@ -310,6 +310,7 @@ test('status names a node that is cut off, while Kubernetes still shows it as re
   const began = Date.now()
   const { code, stdout } = await metallbctl('status')
   t.diagnostic(`${stdout}after ${Date.now() - began} ms`)
+  assert.match(stdout, /^✗ Speakers +2\/3 ready$/m)
   assert.match(stdout, /^✗ The speaker on node3 is silent: the others do not hear it/m)
   assert.equal(code, 1)
 })

@@ -29,8 +29,8 @@ import {
   type Logger,
   type Task,
 } from '../../../ports/index.ts'
+import { referenceToDeployment } from '../../shared/owner-reference.ts'
 import { WorkQueue } from '../../shared/queue.ts'
-import { referenceToDeployment } from '../owner-reference.ts'
 import { type Decision, decideRenewal, type HeldKeys, keysOf } from './decide.ts'
 import { type BundlePatch, CONVERTED_CRD, calledNames, patchConversion, patchWebhooks } from './inject.ts'
 import type { ServingPair } from './serving.ts'
@@ -43,7 +43,7 @@ export interface RotationOptions {
   /** The location of the Secret. */
   readonly namespace: string
   readonly secretName: string
-  /** The controller's Deployment, which owns the Secret if the controller has to create it. Empty if it is not known. */
+  /** The controller's Deployment, which owns a Secret that the controller creates. Empty if it is not known. */
   readonly deployment: string
   /** The DNS name of the Service that API servers call. */
   readonly host: string

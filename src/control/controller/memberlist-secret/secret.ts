@@ -13,8 +13,8 @@ import {
   type Random,
   type Task,
 } from '../../../ports/index.ts'
+import { referenceToDeployment } from '../../shared/owner-reference.ts'
 import { WorkQueue } from '../../shared/queue.ts'
-import { referenceToDeployment } from '../owner-reference.ts'
 
 interface SecretOptions {
   readonly kube: KubeApi

@@ -1,4 +1,4 @@
-/** Installations that a tool manages. kubectl and Helm apply the lines that replace only the images, as that tool would. */
+/** kubectl and Helm apply the lines that replace only the images, as the tool would that manages MetalLB. */
 import assert from 'node:assert/strict'
 import { basename } from 'node:path'
 import type { TestContext } from 'node:test'
