@@ -61,6 +61,11 @@ function forArgoCd(application: ArgoApplication | undefined, change: ChartChange
         "# In MetalLB's Application, which this command could not read. If it has helm.values, put the values there.",
         `# If it names a chart of your own, change that chart's dependency instead, with the values under ${CHART}.`,
       ]
+  // Argo CD knows an OCI registry by the missing scheme, but fails to parse an IP address with a port.
+  if (repository)
+    comments.unshift(
+      '# If the registry has a login or a port, add it to Argo CD as a Helm repository with OCI enabled.',
+    )
   return [...comments, ...yamlLines({ spec: sources ? { sources: [changed] } : { source: changed } })]
 }
 
