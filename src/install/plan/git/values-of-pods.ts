@@ -32,6 +32,7 @@ function chartValuesOf(running: Running, controller: Workload | undefined, speak
   const variableOf = (name: string) => settingOf(pod, undefined, name)
   const frrK8sNamespace = variableOf('FRRK8S_NAMESPACE')
   const detection = flagOf(speaker, DETECTION_FLAG)
+  const failsBack = flagOf(controller, 'no-fail-back') === 'false'
   // Upstream's default mode has changed between releases, so a switch does not count on a value for the mode.
   const isOurs = hasOurPods(running)
   const values = {
@@ -47,7 +48,7 @@ function chartValuesOf(running: Running, controller: Workload | undefined, speak
     controller: {
       ...podValuesOf(controller),
       replicas: isOurs ? controller?.spec.replicas : undefined,
-      flags: { 'no-fail-back': flagOf(controller, 'no-fail-back') },
+      flags: { 'no-fail-back': failsBack ? false : undefined },
     },
     speaker: {
       ...podValuesOf(speaker),
@@ -65,10 +66,12 @@ function podValuesOf(workload: Workload | undefined) {
   const { nodeSelector, tolerations, priorityClassName } = workload.spec.template.spec
   // The chart has these for every node.
   const { 'kubernetes.io/os': _, ...ownSelector } = nodeSelector ?? {}
+  const { namespace, name } = workload.metadata
+  const isClassOfChart = priorityClassName === `${namespace}-${name}`
   return {
     nodeSelector: ownSelector,
     tolerations,
-    priorityClassName,
+    priorityClassName: isClassOfChart ? undefined : priorityClassName,
     resources: containerOf(podOf(workload))?.resources,
   }
 }
