@@ -83,6 +83,12 @@ describe("the kustomization for upstream's manifests", needsUpstream(), () => {
     assert.doesNotMatch(output, /hunter2/)
   })
 
+  test('beside a quota, it removes the requests and the priority classes of our file', async () => {
+    const quota = { kind: 'ResourceQuota', metadata: { name: 'small', namespace: 'metallb-system' } }
+    const { built } = await follow([...upstream('native', '0.15.2'), quota])
+    assert.doesNotMatch(JSON.stringify(built.filter(isWorkload)), /priorityClassName|"cpu"/)
+  })
+
   test('later runs turn high availability on, and leave the node agent out', async () => {
     const slow = await follow(upstream('native', '0.15.2'), '--switch --set highAvailability=false')
     assert.match(JSON.stringify(speakerIn(slow.built)), /--failure-detection-time=4s/)
