@@ -11,7 +11,8 @@ const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test
 
 /** These need Helm, Prometheus, actionlint or upstream's charts. */
 const withPrograms = files(
-  'test/contract/**/{deploy-switch,helm*,kustomization,operator-helm,monitoring,newest-upstream,upstream-files,workflows}.test.ts',
+  'test/contract/**/{deploy-switch,helm*,operator-helm,monitoring,newest-upstream,upstream-files,workflows}.test.ts',
+  'test/contract/install/kustomization.test.ts',
 )
 /** These simulate whole clusters. */
 const simulations = files(
