@@ -31,6 +31,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { DIAGNOSE, diagnoseCommand } = await import('./cli/diagnose/command.ts')
     return { description: DIAGNOSE, main: diagnoseCommand }
   },
+  async docs() {
+    const { DOCS, docsCommand } = await import('./cli/docs.ts')
+    return { description: DOCS, main: docsCommand }
+  },
   async drain() {
     const { DRAIN, drainCommand } = await import('./cli/maintenance/drain.ts')
     return { description: DRAIN, main: drainCommand }

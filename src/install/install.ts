@@ -1,4 +1,5 @@
 /** `metallbctl install`: reads the cluster, makes the plan, asks, and carries the plan out. */
+import { seeDocs } from '../core/text/manual.ts'
 import { Failed } from '../inspect/failed.ts'
 import type { Terminal } from '../ports/index.ts'
 import { applyChange, CannotHeal, deliverImages, GotWorse } from './carry-out/index.ts'
@@ -82,7 +83,7 @@ function printNextSteps(terminal: Terminal, request: Request, { place, nodes, de
   const skipped = nodes.filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
   terminal.print(skipped.length > 0 ? `MetalLB is running, except on ${skipped.join(', ')}.` : 'MetalLB is running.')
   if (change?.verb === 'install')
-    terminal.print('docs/guide/first-steps.md#3-a-service goes on to a Service that answers.')
+    terminal.print(`For a first Service, ${seeDocs('docs/guide/first-steps.md#3-a-service')}.`)
   printList(terminal, 'To check it and your Services with metallbctl:', [lines.of('metallbctl', ['status'])])
   printList(terminal, 'To test the failover in your network, from a machine outside the cluster:', [
     lines.of('metallbctl', ['test']),
@@ -108,5 +109,5 @@ function afterFailure(error: unknown, made: readonly string[]): string {
   if (made.length === 0) return NOTHING_CHANGED
   return `These exist now, and the last one may be incomplete:
 ${made.map(what => `- ${what}`).join('\n')}
-To go on, run the command again. docs/guide/upgrading.md says how to remove MetalLB.`
+To go on, run the command again. To remove MetalLB, ${seeDocs('docs/guide/upgrading.md#remove-metallb')}.`
 }

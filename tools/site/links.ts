@@ -1,16 +1,10 @@
 /** The links between the files of the repository. They work on GitHub, and the site follows GitHub's rules. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { sectionsOf } from '../../src/core/text/manual.ts'
 
 /** The groups are the relative path and the anchor. Either may be empty. */
 export const LINK = /\]\((?!https?:)([^)#]*)(#[^)]*|)\)/g
-
-export function anchorOf(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replace(/[^\w -]/g, '')
-    .replaceAll(' ', '-')
-}
 
 /** The files to which a page links. Throws if one of them, or the heading in it, does not exist. */
 export function linkedFiles(page: string): string[] {
@@ -24,6 +18,5 @@ export function linkedFiles(page: string): string[] {
 }
 
 export function anchorsOf(page: string): string[] {
-  const prose = readFileSync(page, 'utf8').replace(/^```.*?^```/gms, '')
-  return (prose.match(/(?<=^#+ ).*/gm) ?? []).map(heading => `#${anchorOf(heading)}`)
+  return sectionsOf(readFileSync(page, 'utf8')).map(({ anchor }) => `#${anchor}`)
 }

@@ -1,6 +1,6 @@
 /**
- * The chart, the manifests and the scripts of the installer. A bundle contains them: tools/bundle/bundles.ts puts their
- * compressed text in place of the variable. A checkout reads its own files.
+ * The chart, the manifests and the scripts of the installer, and the manual. A bundle contains them:
+ * tools/bundle/bundles.ts puts their compressed text in place of the variable. A checkout reads its own files.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -14,12 +14,22 @@ const FLAVOURS = ['native', 'native-high-availability', 'frr', 'frr-k8s']
 
 const checkout = () => join(import.meta.dirname, '../../..')
 
-export function packFiles(): string {
-  const inCharts = Object.values(CHARTS)
-    .flatMap(chart => readdirSync(join(checkout(), chart), { recursive: true, withFileTypes: true }))
+function filesIn(folder: string): string[] {
+  return readdirSync(join(checkout(), folder), { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(({ parentPath, name }) => relative(checkout(), join(parentPath, name)).replaceAll('\\', '/'))
-  const paths = [...inCharts.sort(), ...FLAVOURS.map(manifestsFile), CTR_SCRIPT]
+    .sort()
+}
+
+const isPageOfManual = (path: string) => /^docs\/(?!decisions\/).*\.md$/.test(path)
+
+export function packFiles(): string {
+  const paths = [
+    ...Object.values(CHARTS).flatMap(filesIn),
+    ...FLAVOURS.map(manifestsFile),
+    CTR_SCRIPT,
+    ...filesIn('docs').filter(isPageOfManual),
+  ]
   const texts = Object.fromEntries(paths.map(path => [path, readFileSync(join(checkout(), path), 'utf8')]))
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9 } // the default takes seconds
   return brotliCompressSync(JSON.stringify(texts), { params }).toString('base64')
@@ -36,6 +46,10 @@ export class BundledFiles {
 
   get isInCheckout(): boolean {
     return this.#texts === undefined
+  }
+
+  manualPages(): string[] {
+    return (this.#texts ? Object.keys(this.#texts) : filesIn('docs')).filter(isPageOfManual)
   }
 
   read(path: string): string {

@@ -5,6 +5,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
+import { pluginPolicy } from '../kube/index.ts'
 import { exec, outputsOf } from './programs.ts'
 import { temporaryFolder } from './temporary-folder.ts'
 
@@ -34,10 +35,12 @@ export async function resolveKubeconfig(options: { kubeconfig?: string; context?
   const user: User = config.users?.[0]?.user ?? {}
   if (user.tokenFile) user.tokenFile = absolutePath(user.tokenFile, files)
   if (user.exec) {
+    if (user.exec.command.includes('/')) user.exec.command = absolutePath(user.exec.command, files)
+    // Our kubectl ignores the file kuberc, which may forbid this plugin.
+    user.exec.command = await pluginPolicy(process.env, homedir())(user.exec.command)
     // The plugin prompts here and caches the login. Later requests run in parallel, and without the terminal.
     await exec([...kubectl, 'get', '--raw=/version'], { usesTerminal: true })
     user.exec.interactiveMode = 'Never'
-    if (user.exec.command.includes('/')) user.exec.command = absolutePath(user.exec.command, files)
   }
   const origin = files.join(delimiter)
   const usual = process.env.KUBECONFIG || join(homedir(), '.kube', 'config')

@@ -27,8 +27,7 @@ export async function outputsOf([program = '', ...args]: readonly string[], opti
   void options.stop?.then(error => stopped.abort(error))
   const signal = options.isCleanup ? undefined : AbortSignal.any([interruption.signal, stopped.signal])
   signal?.throwIfAborted()
-  // Variables such as HELM_KUBEAPISERVER would lead Helm to another cluster than the kubeconfig's.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_KUBE')))
+  const env = environment()
   const stream = options.usesTerminal ? 'inherit' : 'pipe'
   const child = spawn(program, args, { env, detached: options.isCleanup, stdio: [stream, 'pipe', stream] })
   // The option `signal` of spawn would not wait for the end, and Helm needs that time to unlock its release.
@@ -45,6 +44,15 @@ export async function outputsOf([program = '', ...args]: readonly string[], opti
   if (!(options.exitCodes ?? [0]).includes(code))
     throw new Error(`${stdout}${stderr}`.trim() || `${program} has failed`)
   return { code: code as number, stdout, stderr }
+}
+
+/** The user's environment, without the settings that would change what our commands do. */
+function environment(): NodeJS.ProcessEnv {
+  // Variables such as HELM_KUBEAPISERVER would lead Helm to another cluster than the kubeconfig's.
+  const kept = Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_KUBE'))
+  // The file kuberc adds flags to kubectl's commands. With those that Kubernetes recommends, `kubectl delete` asks a
+  // question that nobody answers, and `kubectl apply` becomes a server-side apply, which stops at conflicts.
+  return { ...Object.fromEntries(kept), KUBERC: 'off' }
 }
 
 const PROGRAMS = {

@@ -45,7 +45,7 @@ for (const name of Object.keys(SUMMARIES))
     const connection = /--(kubeconfig|context|metallb-namespace|speaker-ca) /
     assert.doesNotMatch(section(help, 'Flags').join('\n'), connection)
     const connects = section(help, 'Connection flags').some(line => line.startsWith('--kubeconfig '))
-    assert.equal(connects, !['completion', 'convert', 'demo', 'lab'].includes(name))
+    assert.equal(connects, !['completion', 'convert', 'demo', 'docs', 'lab'].includes(name))
 
     const examples = section(help, 'Examples')
     assert.ok(examples.length > 0)

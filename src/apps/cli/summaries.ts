@@ -31,7 +31,8 @@ export const GROUPS = {
     demo: 'shows a Service, its address, and a failover in a cluster on this machine',
     lab: 'runs a bare-metal cluster in network namespaces on this machine',
   },
-  'Set up your shell': {
+  'Get help': {
+    docs: 'lists the pages of the manual, or prints one',
     completion: 'prints a completion script for your shell',
   },
 } as const

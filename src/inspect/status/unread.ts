@@ -1,4 +1,5 @@
 /** What could not be read. It is never taken for fine. */
+import { seeDocs } from '../../core/text/manual.ts'
 import { counted } from '../../core/text/words.ts'
 import { CONFIGURATION_KINDS } from '../diagnose/index.ts'
 import { areUnread, unreadTexts } from '../source/index.ts'
@@ -15,7 +16,7 @@ const NEEDED: Readonly<Record<PartId, readonly string[]>> = {
   services: ['services'],
 }
 
-export const PERMISSIONS_HINT = 'docs/reference/metallbctl.md lists the permissions'
+export const PERMISSIONS_HINT = seeDocs('docs/reference/metallbctl.md#permissions')
 
 /** Whether all was read that a line of the summary is made from. */
 export function isKnown(part: PartId, { cluster, selection }: Observed): boolean {

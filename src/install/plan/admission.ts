@@ -1,4 +1,5 @@
 /** Can the new Pods run? This judges what the API server has answered to a dry run of each. */
+import { seeDocs } from '../../core/text/manual.ts'
 import { error, type Finding, warning } from '../finding.ts'
 import { amountOf, type Container, containersOf } from '../objects.ts'
 import { lacksPermission } from '../permissions.ts'
@@ -54,7 +55,7 @@ function* checkMemory({ owner, sent, admitted = sent }: PodTrial): Iterable<Find
     if (limit !== undefined && amountOf(limit) < amountOf(MIN_MEMORY))
       yield error(
         `${owner} has the memory limit ${limit}, and our programs need at least ${MIN_MEMORY}. ` +
-          'Raise it first (docs/performance.md#footprint)',
+          `Raise it first (${seeDocs('docs/performance.md#footprint')})`,
       )
   }
 }

@@ -1,4 +1,5 @@
 /** What would keep MetalLB from serving in this cluster. These checks run before the build. */
+
 import { parseNode } from '../../api/index.ts'
 import { isFromValues } from '../../control/configure/index.ts'
 import { formatWithHint } from '../../core/config/index.ts'
@@ -6,6 +7,7 @@ import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains }
 import type { DataPlane } from '../../core/kubernetes/data-plane.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { EXCLUDE_LABEL, handlesClass } from '../../core/kubernetes/service.ts'
+import { seeDocs } from '../../core/text/manual.ts'
 import { hasAddressOfMetallb } from '../../inspect/plan/index.ts'
 import { containerOf } from '../../inspect/source/index.ts'
 import { check } from '../../inspect/validate/index.ts'
@@ -120,7 +122,7 @@ function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, v
   if (values.loadBalancerClass) return
   const remedy =
     'turn it off (k3s: --disable=servicelb), or set loadBalancerClass ' +
-    '(docs/guide/pools.md#beside-another-load-balancer)'
+    `(${seeDocs('docs/guide/pools.md#beside-another-load-balancer')})`
   const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
   const service = services.find(
     one =>

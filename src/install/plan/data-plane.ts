@@ -6,10 +6,12 @@
  *   run changes nothing, and prints the same note.
  * - 0.4.0 stored only `highAvailability`, so an upgrade turns the options off, and Helm removes the agent.
  */
+
 import { configMaps, type PodResource } from '../../api/index.ts'
 import { type DataPlane, hasQuirk } from '../../core/kubernetes/data-plane.ts'
 import { isBeforeMinLinux, MIN_LINUX } from '../../core/kubernetes/kernel-version.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import { seeDocs } from '../../core/text/manual.ts'
 import { shortList } from '../../core/text/words.ts'
 import type { Finding } from '../finding.ts'
 import { argsOf } from '../k3s.ts'
@@ -95,7 +97,8 @@ function whatRemains(values: Values, obstacles: ReadonlyMap<Option, string>, fai
     if (!obstacles.has(option) && values[option]?.enabled !== false) remaining.push(OPTIONS[option])
   if (values.fastEndpointRemoval?.enabled !== false) remaining.push('fast endpoint removal')
   if (!failsBack) remaining.push('no fail-back')
-  return `what remains: ${remaining.join(', ')} (docs/guide/distributions.md#what-high-availability-leaves-out)`
+  const hint = seeDocs('docs/guide/distributions.md#what-high-availability-leaves-out')
+  return `what remains: ${remaining.join(', ')} (${hint})`
 }
 
 export const felixConfigurations: ResourceType<KubeObject & { spec?: { bpfEnabled?: boolean } }> = {

@@ -108,6 +108,21 @@ test('the pages and headings that programs and manifests name exist', () => {
     assert.ok(existsSync(page!) && (anchor === undefined || anchorsOf(page!).includes(anchor)), link)
 })
 
+test('messages name a page by the command that prints it, because a release has no folder docs', () => {
+  for (const file of globSync('src/**/*.ts', { exclude: ['**/*.test.ts'] })) {
+    const code = readFileSync(file, 'utf8').replace(/\/\*\*[\s\S]*?\*\/|\/\/ .*/g, '')
+    assert.doesNotMatch(code, /(?<!(seeDocs|manualCommand)\(\s*['`])docs\/[\w/-]+\.md/, file)
+  }
+})
+
+test('metallbctl docs lists the pages, prints one or a section, and names what exists after a mistake', () => {
+  assert.match(metallbctl(['docs']).stdout, /^first-steps +First steps$/m)
+  assert.equal(metallbctl(['docs', 'reference/bgp']).stdout, readFileSync('docs/reference/bgp.md', 'utf8'))
+  assert.match(metallbctl(['docs', 'first-steps', '1-a-pool']).stdout, /^## 1. A pool\n[^#]*# or a prefix[^#]*$/)
+  assert.match(metallbctl(['docs', 'first-step']).stderr, /there is no page first-step: .*first-steps/)
+  assert.match(metallbctl(['docs', 'first-steps', 'pool']).stderr, /has no section pool, only .*1-a-pool/)
+})
+
 test('the manual stays short enough to be read in an evening', () => {
   const wordsIn = (pages: string) => globSync(pages).flatMap(page => readFileSync(page, 'utf8').match(/\S+/g)!).length
   assert.ok(wordsIn('docs/{concepts,guide}/*.md') <= 24_000, 'the guides and concepts have more than 24,000 words')

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { anchorOf } from '../../../tools/site/links.ts'
+import { anchorOf } from '../../../src/core/text/manual.ts'
 import { boundMs } from './bounds.ts'
 
 const BOUNDS = 'test/framework/guarantees/bounds.md'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
-import { anchorOf } from '../links.ts'
+import { anchorOf } from '../../../src/core/text/manual.ts'
 import { PAGES_FOLDER } from '../pages.ts'
 import { sidebarOf } from '../sidebar.ts'
 

@@ -1,4 +1,5 @@
 /** Chooses what is shown of a diagnosis: the verdict, a line for each phase, and details only for what fails. */
+import { manualCommand } from '../../../core/text/manual.ts'
 import { sentence, shortList } from '../../../core/text/words.ts'
 import type { Diagnosis } from '../diagnose.ts'
 import { type Phase, type Status, sentenceOf } from '../finding.ts'
@@ -52,7 +53,7 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
       ...labelled('Also on', shortList(alsoOn)),
       ...labelled('Next', !isHealthy && fix),
       ...guesses.map((text, index) => ({ label: index ? 'Or' : 'Possibly', text })),
-      ...labelled('Guide', anchor && `docs/guide/troubleshooting.md#${anchor}`),
+      ...labelled('Guide', anchor && manualCommand(`docs/guide/troubleshooting.md#${anchor}`)),
     ],
     phases: phases.flatMap(({ phase, status }) => {
       const ofPhase = checks.filter(check => check.phase === phase)

@@ -1,11 +1,12 @@
 /** The lines with which users put our images into upstream's chart or manifests, and change nothing else. */
+import { seeDocs } from '../../../core/text/manual.ts'
 import { containerOf } from '../../../inspect/source/index.ts'
 import { IMAGES, referencesOf } from '../../images.ts'
 import type { Workload } from '../../objects.ts'
 import { isFromChart, podOf, type Running } from '../../running.ts'
 import type { Tool } from '../observation.ts'
 
-const GUIDE = 'docs/guide/switch.md#replace-only-the-images'
+const GUIDE = seeDocs('docs/guide/switch.md#replace-only-the-images')
 
 /** Upstream's last release with the defaults of 0.13: FRR mode in the chart, and metrics on port 7472. */
 const SUITABLE_RELEASE = '0.15.3'
@@ -53,7 +54,7 @@ interface OldPodSpec {
 
 export function forOperator(images: Images): string[] {
   return [
-    '# Replace the operator: docs/reference/installation.md#replace-upstreams-operator',
+    `# Replace the operator: ${seeDocs('docs/reference/installation.md#replace-upstreams-operator')}`,
     '# These are the images for deploy/operator/operator.yaml:',
     ...referencesOf(images),
   ]

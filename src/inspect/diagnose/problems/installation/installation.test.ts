@@ -115,7 +115,7 @@ testPhase('installation', [
     /^warn speakers @n2/,
     READ_LOG,
     'warn speakers @n3 #speakerSilent: the speaker on n3 cannot be queried: 403',
-    /^next: .* has the RBAC/,
+    /^next: .* rbac-for-querying-speakers/,
   ],
   [
     'a dead node is named once',

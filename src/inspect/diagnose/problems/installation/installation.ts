@@ -1,6 +1,8 @@
 /** Problems of the installation as a whole, and of the controller. */
+
 import { groupBy } from '../../../../core/collections/sets.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
+import { seeDocs } from '../../../../core/text/manual.ts'
 import { controllerTrouble, nodeAgentsOf } from '../../../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../../../source/index.ts'
 import { logEvidence, shortLine, wholeLine } from '../../causes/daemon-errors.ts'
@@ -192,7 +194,7 @@ export const INSTALLATION = defineProblems([
       nodeAgentsOf(cluster).problems.map(({ node, message }) =>
         warn(message, {
           node,
-          fix: 'remove that cause, or turn the feature off; docs/reference/node-agent.md says how',
+          fix: `remove that cause, or turn the feature off; ${seeDocs('docs/reference/node-agent.md#problems')}`,
         }),
       ),
   },

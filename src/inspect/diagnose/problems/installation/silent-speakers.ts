@@ -1,5 +1,6 @@
 /** Problems of speakers whose Pods are ready, and that do not answer. */
 
+import { seeDocs } from '../../../../core/text/manual.ts'
 import { membersOf } from '../../../explain/index.ts'
 import { podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
@@ -97,7 +98,7 @@ export const SILENT_SPEAKERS = defineProblems([
 
 function adviceOnSilence(node: string, isUnreachable: boolean | undefined): string {
   if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
-  return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
+  return seeDocs('docs/guide/troubleshooting.md#rbac-for-querying-speakers')
 }
 
 function areAllSilent({ cluster, answers: { views, silent } }: Gathered): boolean {
