@@ -1,4 +1,5 @@
 /** Commands for the user to type, which reach the same cluster as this run. */
+import { type Shell, shellWord } from '../core/text/shell.ts'
 import type { ClusterProgram } from '../ports/index.ts'
 import type { Invocation, Request } from './request.ts'
 import type { Place } from './running.ts'
@@ -34,9 +35,12 @@ export class CommandLines {
   }
 
   #line(command: string, args: readonly string[]): string {
-    const { kubeconfig } = this.#invocation
-    const prefix = kubeconfig === undefined ? '' : `KUBECONFIG=${shellLine([kubeconfig])} `
-    return `${prefix}${command} ${shellLine(args)}`
+    const { kubeconfig, shell = 'sh' } = this.#invocation
+    const line = `${command} ${shellLine(args, shell)}`
+    if (kubeconfig === undefined) return line
+    const file = shellWord(kubeconfig, shell)
+    // PowerShell cannot set a variable for only one command.
+    return shell === 'sh' ? `KUBECONFIG=${file} ${line}` : `${line} --kubeconfig ${file}`
   }
 }
 
@@ -45,6 +49,6 @@ export function linesFor({ invocation, options }: Request, { namespace }: Place)
 }
 
 /** The words as they are typed into a shell. */
-export function shellLine(argv: readonly string[]): string {
-  return argv.map(word => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ')
+export function shellLine(argv: readonly string[], shell: Shell = 'sh'): string {
+  return argv.map(word => shellWord(word, shell)).join(' ')
 }

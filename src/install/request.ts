@@ -2,6 +2,7 @@
 import type { SecretResource } from '../api/index.ts'
 import type { Entries, Settings } from '../control/configure/index.ts'
 import type { KubeObject } from '../core/kubernetes/object.ts'
+import type { Shell } from '../core/text/shell.ts'
 import type { Clock, ClusterPrograms, LocalImages, Registries, Terminal } from '../ports/index.ts'
 import type { ImageSource } from './images.ts'
 import type { Options } from './options.ts'
@@ -22,6 +23,8 @@ export interface Invocation {
   readonly context: string
   /** The KUBECONFIG that the user's own commands need. Undefined if they find the same files without it. */
   readonly kubeconfig: string | undefined
+  /** By default sh. */
+  readonly shell?: Shell
 }
 
 export interface Product {

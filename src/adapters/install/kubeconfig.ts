@@ -4,7 +4,7 @@
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { delimiter, dirname, join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { pluginPolicy } from '../kube/index.ts'
 import { exec, outputsOf } from './programs.ts'
 import { temporaryFolder } from './temporary-folder.ts'
@@ -14,7 +14,7 @@ export interface Kubeconfig {
   readonly copy: string
   readonly context: string
   readonly server: string
-  /** The KUBECONFIG that the user's own commands need. Undefined if they find the same files without it. */
+  /** The file that the user's own commands must be given. Undefined if they find the configuration themselves. */
   readonly origin: string | undefined
 }
 
@@ -35,20 +35,20 @@ export async function resolveKubeconfig(options: { kubeconfig?: string; context?
   const user: User = config.users?.[0]?.user ?? {}
   if (user.tokenFile) user.tokenFile = absolutePath(user.tokenFile, files)
   if (user.exec) {
-    if (user.exec.command.includes('/')) user.exec.command = absolutePath(user.exec.command, files)
+    if (/[/\\]/.test(user.exec.command)) user.exec.command = absolutePath(user.exec.command, files)
     // Our kubectl ignores the file kuberc, which may forbid this plugin.
     user.exec.command = await pluginPolicy(process.env, homedir())(user.exec.command)
     // The plugin prompts here and caches the login. Later requests run in parallel, and without the terminal.
     await exec([...kubectl, 'get', '--raw=/version'], { usesTerminal: true })
     user.exec.interactiveMode = 'Never'
   }
-  const origin = files.join(delimiter)
   const usual = process.env.KUBECONFIG || join(homedir(), '.kube', 'config')
   return {
     copy: writeTemporary(JSON.stringify(config)),
     context: config.contexts[0].name,
     server: config.clusters[0].cluster.server,
-    origin: origin === '' || origin === usual ? undefined : origin,
+    // Several files come from the user's KUBECONFIG, which their commands get anyway.
+    origin: files.length === 1 && files[0] !== usual ? files[0] : undefined,
   }
 }
 

@@ -307,6 +307,14 @@ for (const [name, content, message] of refused)
     })
   })
 
+for (const encoding of ['utf8', 'utf16le'] as const)
+  test(`a kubeconfig in ${encoding} with a byte-order mark is read, as PowerShell writes one`, async t => {
+    const file = folder(t).write('config', '')
+    writeFileSync(file, `\ufeff${JSON.stringify(kubeconfig({ user: { token: 'abc' } }))}\r\n`, encoding)
+    const access = await loadAccess({ ...nowhere, kubeconfig: file })
+    assert.equal((await access.identity()).token, 'abc')
+  })
+
 function plugin(t: TestContext, script: string) {
   const { write } = folder(t)
   write('plugin.sh', script)

@@ -10,7 +10,8 @@ import { FollowedAccess } from './followed-access.ts'
 import type { FollowedFiles } from './followed-files.ts'
 import { type Kubeconfig, readKubeconfig, type Section } from './kubeconfig.ts'
 import { identityOf, NOBODY } from './kubeconfig-user.ts'
-import { type Env, type PluginPolicy, pluginPolicy } from './kuberc.ts'
+import { type PluginPolicy, pluginPolicy } from './kuberc.ts'
+import type { Env } from './plugin-program.ts'
 import { parseProxy, proxyFor } from './proxy.ts'
 
 export interface CredentialOptions {

@@ -6,6 +6,7 @@
 import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { CredentialsError, type Identity } from './access.ts'
 import type { PluginPolicy } from './kuberc.ts'
+import { launchOf } from './plugin-program.ts'
 
 export interface ExecPlugin {
   /** File and field, for messages. */
@@ -62,16 +63,17 @@ export class ExecIdentity {
 }
 
 async function runPlugin({ where, command, policy, args, env, apiVersion, cluster }: ExecPlugin): Promise<string> {
-  const program = await policy(command)
+  const launch = launchOf(await policy(command), args, process.env)
   const info = { apiVersion, kind: 'ExecCredential', spec: { interactive: false, ...(cluster && { cluster }) } }
   const options = {
     env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
+    shell: launch.shell,
     timeout: TIMEOUT_MS,
     maxBuffer: 1 << 20,
   }
   const { execFile } = await import('node:child_process')
   return await new Promise((resolve, reject) => {
-    execFile(program, [...args], options, (error, stdout) => {
+    execFile(launch.file, launch.args, options, (error, stdout) => {
       // output and environment are not quoted, because both may contain secrets
       if (error === null) resolve(stdout)
       else reject(new CredentialsError(`${where}: ${command} failed: ${error.killed ? 'time-out' : error.code}`))

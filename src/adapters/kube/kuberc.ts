@@ -2,14 +2,14 @@
  * Which credential plugins a kubeconfig may run, by the user's preferences for kubectl:
  * https://kubernetes.io/docs/reference/kubectl/kuberc/
  */
-import { accessSync, constants, readFileSync, statSync } from 'node:fs'
-import { delimiter, isAbsolute, join, resolve } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { type Fields, isFields } from '../../core/collections/fields.ts'
+import { decodeText } from '../system/file-decoder.ts'
 import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
-
-export type Env = Readonly<Record<string, string | undefined>>
+import { type Env, findProgram } from './plugin-program.ts'
 
 /** Returns the program to run for the `command` of a plugin. Rejects with CredentialsError if it must not run. */
 export type PluginPolicy = (command: string) => Promise<string>
@@ -31,7 +31,7 @@ export function pluginPolicy(env: Env, home: string): PluginPolicy {
 
 /** The file may have a document for each version of its format. The first with a policy counts. */
 async function readPolicy(path: string): Promise<Fields> {
-  for (const text of readFileSync(path, 'utf8').split(/^(?=---)/m)) {
+  for (const text of decodeText(readFileSync(path)).split(/^(?=---)/m)) {
     const document = await parseYaml(text, { version: '1.1', logLevel: 'error' })
     if (isFields(document) && (document.credentialPluginPolicy || document.credentialPluginAllowlist)) return document
   }
@@ -63,20 +63,4 @@ function commandsIn(allowlist: unknown): string[] {
   const commands = Array.isArray(allowlist) ? allowlist.map(entry => entry?.command ?? entry?.name) : undefined
   if (commands?.every(command => typeof command === 'string')) return commands
   throw new Error('credentialPluginAllowlist must be a list of mappings with a command')
-}
-
-/** Does not resolve symbolic links: one program may do different things under different names. */
-function findProgram(command: string, { PATH = '' }: Env): string | undefined {
-  const folders = /[/\\]/.test(command) ? ['.'] : PATH.split(delimiter).filter(isAbsolute)
-  const names = process.platform === 'win32' ? [`${command}.exe`, command] : [command]
-  return folders.flatMap(folder => names.map(name => resolve(folder, name))).find(isProgram)
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK)
-    return statSync(path).isFile()
-  } catch {
-    return false
-  }
 }

@@ -52,6 +52,11 @@ export class FileDecoder {
   }
 }
 
+/** The text of a small file, in UTF-8 or UTF-16. */
+export function decodeText(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes)
+}
+
 /** RFC 1952 section 2.3.1. */
 function isGzip([first, second]: Uint8Array): boolean {
   return first === 0x1f && second === 0x8b

@@ -17,3 +17,10 @@ for (const [script, folder, command] of CASES)
   test(`${script} started in ${folder} is ${command}`, () => {
     assert.equal(ownCommand({ METALLBCTL_SCRIPT: script, INIT_CWD: folder, PATH }), command)
   })
+
+test('on Windows it is metallbctl after a global installation, and otherwise starts with node', t => {
+  t.mock.property(process, 'platform', 'win32')
+  const METALLBCTL_SCRIPT = 'C:\\Users\\Me\\npm\\node_modules\\metallb\\bin\\metallbctl.js'
+  assert.equal(ownCommand({ METALLBCTL_SCRIPT, PATH: 'C:\\Windows;c:\\users\\me\\npm\\' }), 'metallbctl')
+  assert.equal(ownCommand({ METALLBCTL_SCRIPT, PATH: 'C:\\Windows' }), `node "${METALLBCTL_SCRIPT}"`)
+})

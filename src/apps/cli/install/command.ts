@@ -15,7 +15,7 @@ import { Failed } from '../../../inspect/failed.ts'
 import { type ImageSource, install, NO_IMAGES, NOTHING_CHANGED } from '../../../install/index.ts'
 import type { LocalImages } from '../../../ports/index.ts'
 import { EXIT, UsageError } from '../command.ts'
-import { ownCommand } from '../own-command.ts'
+import { ownCommand, usersShell } from '../own-command.ts'
 import { runCommand } from '../run-command.ts'
 import { INSTALL, type InstallOptions, optionsOf } from './flags.ts'
 import { openImages } from './local-images.ts'
@@ -60,6 +60,7 @@ export async function runInstaller(options: InstallOptions, caller: Caller): Pro
     install: caller.install,
     context: kubeconfig.context,
     kubeconfig: kubeconfig.origin,
+    shell: usersShell(),
   }
   await install(host, { options, source, invocation, product })
   return EXIT.ok
