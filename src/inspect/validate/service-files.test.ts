@@ -28,6 +28,11 @@ for (const [refused, ...fields] of SERVICE_VARIANTS)
     assert.deepEqual([valid, ...problems.map(({ path }) => path)], refused ? [false, refused] : [true])
   })
 
+// The variants leave this out, because the API server of the tests is older and refuses it.
+test('the name of a Service may begin with a digit, as Kubernetes admits since 1.36', () => {
+  assert.equal(textOf(validate([LAN, variantService({}, { name: '3cx' })])), '')
+})
+
 const PENDING: [name: string, objects: KubeObject[], warning: RegExp][] = [
   ['a taken address', [LAN, web(REQUEST), git(REQUEST)], /^git gets no address: Service default\/web .*sharing key$/],
   ['a taken port', [LAN, web(SHARED), git(SHARED)], /^git gets no address: .*has port TCP\/80$/],

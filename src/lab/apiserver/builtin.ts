@@ -125,7 +125,7 @@ export const BUILT_IN: readonly Resource[] = [
       plural: 'services',
       shortNames: ['svc'],
       categories: ['all'],
-      names: 'label-1035',
+      names: 'label',
       selectable: ['spec.clusterIP', 'spec.type'],
       mergeKeys: { ...CONDITIONS, 'spec.ports': 'port' },
       schema: SERVICE_SCHEMA,

@@ -18,7 +18,6 @@ const secondPort = (fields: object) => ({
 export const SERVICE_VARIANTS: readonly Variant[] = [
   ['metadata.name', {}, { name: 'My_App' }],
   ['metadata.name', {}, { name: 'web.example' }],
-  ['metadata.name', {}, { name: '1st' }],
   ['metadata.name', {}, { name: 'a'.repeat(64) }],
   ['metadata.labels', {}, { labels: { version: '1.0+build' } }],
   ['metadata.annotations', {}, { annotations: { 'my note': '' } }],

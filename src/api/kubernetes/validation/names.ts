@@ -5,7 +5,6 @@ import { type Cause, invalidValue, required } from './causes.ts'
 const NAMES = {
   subdomain: /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/,
   label: /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/,
-  'label-1035': /^[a-z]([-a-z0-9]*[a-z0-9])?$/,
   path: /^(?!\.{1,2}$)[^/%]+$/,
 }
 
@@ -16,9 +15,6 @@ const NAME_RULES = {
   label:
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', " +
     'and must start and end with an alphanumeric character',
-  'label-1035':
-    "a DNS-1035 label must consist of lower case alphanumeric characters or '-', " +
-    'start with an alphabetic character, and end with an alphanumeric character',
   path: "may not be '.', '..' or contain '/' or '%'",
 }
 
@@ -26,7 +22,7 @@ export type NameFormat = keyof typeof NAMES
 
 export function nameCauses(field: string, format: NameFormat, name: string): Cause[] {
   if (name === '') return [required(field, 'name or generateName is required')]
-  const longest = format === 'label' || format === 'label-1035' ? 63 : 253
+  const longest = format === 'label' ? 63 : 253
   if (name.length > longest) return [invalidValue(field, name, `must be no more than ${longest} characters`)]
   return NAMES[format].test(name) ? [] : [invalidValue(field, name, NAME_RULES[format])]
 }

@@ -12,7 +12,8 @@ export function serviceCauses({ metadata, spec: written = {} }: ServiceResource)
   const { name, namespace, labels = {}, annotations = {} } = metadata
   const spec = withoutZeroValues({ ...written, ports: written.ports?.map(withoutZeroValues) })
   return [
-    ...nameCauses('metadata.name', 'label-1035', name),
+    // Before 1.36, Kubernetes also refuses a digit at the start. Files do not say which release will get them.
+    ...nameCauses('metadata.name', 'label', name),
     ...(namespace ? nameCauses('metadata.namespace', 'label', namespace) : []),
     ...labelCauses('metadata.labels', labels),
     ...Object.keys(annotations).flatMap(key => qualifiedNameCauses('metadata.annotations', key.toLowerCase())),
