@@ -35,7 +35,7 @@ function applied(before: KubeObject | undefined, object: KubeObject): KubeObject
   const { spec: old = {}, status } = before as ServiceResource
   const { spec = {} } = object as ServiceResource
   const { clusterIP = old.clusterIP, clusterIPs = old.clusterIPs, ipFamilies = old.ipFamilies } = spec
-  const widened = (spec.ipFamilyPolicy ?? 'SingleStack') !== (old.ipFamilyPolicy ?? 'SingleStack')
-  const families = widened ? {} : { clusterIP, clusterIPs, ipFamilies }
+  const changesFamilyPolicy = (spec.ipFamilyPolicy ?? 'SingleStack') !== (old.ipFamilyPolicy ?? 'SingleStack')
+  const families = changesFamilyPolicy ? {} : { clusterIP, clusterIPs, ipFamilies }
   return { ...object, metadata, spec: { ...spec, ...families }, status } as KubeObject
 }
