@@ -24,30 +24,45 @@ export interface Row {
   readonly ours: Figure
 }
 
+export interface PrintedRow {
+  /** Of the event, or of its repair. */
+  readonly title: string
+  readonly isRepair: boolean
+  readonly service: string
+  /** One for each installation, upstream first. */
+  readonly cells: readonly string[]
+}
+
 export function readRow(page: string, { cluster, event, service }: RowKey): Row {
   const caption = new RegExp(`^Measured on (.+) with \`.* --cluster ${cluster}\``, 'm')
   const section = page.split(/^#+ /m).find(text => caption.test(text)) ?? ''
-  const row = rowsOfEvent(section, event).find(([name]) => name === service || name === 'all')
+  const row = printedRowsOf(section)
+    .filter(({ title, isRepair }) => title.includes(`\`${event}\``) && !isRepair)
+    .find(one => one.service === service || one.service === 'all')
   if (row === undefined) throw new Error(`${PAGE} has no row "${service}" for ${event} in the cluster ${cluster}`)
-  const figures = row.slice(1).map(figureOf)
+  const figures = row.cells.map(figureOf)
   if (figures.length !== COLUMNS || figures.some(({ seconds }) => Number.isNaN(seconds)))
-    throw new Error(`${PAGE}: the row "${row.join(' | ')}" of ${event} must have the seconds of each installation`)
+    throw new Error(
+      `${PAGE}: the row "${row.cells.join(' | ')}" of ${event} must have the seconds of each installation`,
+    )
   return { version: section.match(caption)![1]!, upstream: figures[0]!, ours: figures.at(-1)! }
 }
 
-/** The cells after the first column, which names the event only in the first of its rows. */
-function rowsOfEvent(section: string, event: string): string[][] {
-  const rows: string[][] = []
-  let isWanted = false
-  for (const line of section.match(/^\|.*/gm) ?? []) {
-    const [title, ...cells] = line.split(/ *\| */).slice(1, -1)
-    if (title) isWanted = title.includes(`\`${event}\``)
-    if (isWanted) rows.push(cells)
+/** The first column names an event only in the first of its rows, and the repair after it begins with "…". */
+export function printedRowsOf(text: string): PrintedRow[] {
+  const rows: PrintedRow[] = []
+  let event = ''
+  let repair = ''
+  for (const line of text.match(/^\|.*/gm) ?? []) {
+    const [first = '', service = '', ...cells] = line.split(/ *\| */).slice(1, -1)
+    if (first.startsWith('…')) repair = first.slice(1)
+    else if (first) [event, repair] = [first, '']
+    rows.push({ title: event + repair, isRepair: repair !== '', service, cells })
   }
   return rows
 }
 
-function figureOf(cell: string): Figure {
+export function figureOf(cell: string): Figure {
   return {
     seconds: Number.parseFloat(cell.replaceAll('*', '')),
     breaksConnections: /reset|stalled/.test(cell),

@@ -1,10 +1,11 @@
-/** The README's chart shows figures from the tables of test/upstream/RESULTS.md. */
+/** The README's chart, and the summary in test/upstream/RESULTS.md, show figures from the tables of that page. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { readEvents } from '../../../tools/chart/events.ts'
 import { CHART, drawChart } from '../../../tools/chart/svg.ts'
 import { PAGE, readRow } from '../../../tools/chart/table.ts'
+import { withSummary } from '../../../tools/chart/worse.ts'
 
 function chartOf(cells: string): string {
   const page = `Measured on 1.2.3 with \`npm run test:upstream -- --cluster workers\`.
@@ -16,6 +17,28 @@ function chartOf(cells: string): string {
 test('the chart is current', () => {
   const isCurrent = readFileSync(CHART, 'utf8') === drawChart(readEvents(readFileSync(PAGE, 'utf8')))
   assert.ok(isCurrent, `${CHART} is outdated: run node tools/generate/chart.ts`)
+})
+
+test('the summary of where ours is worse is current', () => {
+  const page = readFileSync(PAGE, 'utf8')
+  assert.ok(page === withSummary(page), `${PAGE} is outdated: run node tools/generate/chart.ts`)
+})
+
+test('the summary has a row for each event with a bold cell, with the harm that upstream does not do', () => {
+  const tables = `
+## Three nodes
+| A node hangs | all | 5 s | 4 s, reset | 4 s |
+| … after the repair | all | 1 s, reset | 1 s | **9 s, reset** |
+| A node pauses | Local | 3 s, lost UDP flows: 2 | **1 s, reset, lost UDP flows: 9** | 1 s, stalled |
+|  | Cluster | 3 s | **3 s, reset, lost affinities: 8** | 1 s |
+| A node is cut off | all | 9 s, lost UDP flows: 7 | 9 s | **1 s, lost UDP flows: 7** |
+`
+  const summary = withSummary(`## Where ours is worse\n| old |\n${tables}`).replace(tables, '')
+  assert.deepEqual(summary.trim().split('\n').slice(3), [
+    '| A node hangs after the repair | not worse | has a longer outage |',
+    '| A node pauses | resets connections, moves affinities | not worse |',
+    '| A node is cut off | not worse | moves UDP flows, as upstream does |',
+  ])
 })
 
 test('the bars of upstream and of ours with high availability are proportional to the seconds', () => {
