@@ -123,8 +123,18 @@ test('metallbctl docs lists the pages, prints one or a section, and names what e
   assert.match(metallbctl(['docs', 'first-steps', 'pool']).stderr, /has no section pool, only .*1-a-pool/)
 })
 
+function wordsIn(...patterns: string[]): number {
+  const pages = globSync(patterns, { exclude: ['**/node_modules'] })
+  return pages.flatMap(page => readFileSync(page, 'utf8').match(/\S+/g)!).length
+}
+
+test('the READMEs stay short', () => {
+  assert.ok(wordsIn('README.md') < 750, 'the first page has 750 words or more')
+  const words = wordsIn('README.md', '{bench,deploy,docs,examples,src,test,tools}/**/README.md')
+  assert.ok(words <= 36_500, `the READMEs have ${words} words, which is more than 36,500`)
+})
+
 test('the manual stays short enough to be read in an evening', () => {
-  const wordsIn = (pages: string) => globSync(pages).flatMap(page => readFileSync(page, 'utf8').match(/\S+/g)!).length
   assert.ok(wordsIn('docs/{concepts,guide}/*.md') <= 24_000, 'the guides and concepts have more than 24,000 words')
   assert.ok(wordsIn('docs/**/*.md') <= 60_000, 'docs has more than 60,000 words')
 })
