@@ -35,6 +35,12 @@ export interface DeployedImages {
 /** Kubernetes replaces no Pod whose tag stays, so the tag of local images changes with their contents. */
 export const localTag = (version: string, hash: string): string => `${version}-deploy.${hash.slice(0, 12)}`
 
+/** Also of upstream's tags. */
+export const versionOfTag = (tag: string): string => tag.replace(LOCAL_TAG, '').replace(/^v(?=\d)/, '')
+
+export const areSameImages = (one: DeployedImages, other: DeployedImages): boolean =>
+  one.registry === other.registry && one.tag === other.tag
+
 export const hasLocalTag = ({ tag }: DeployedImages): boolean => LOCAL_TAG.test(tag)
 
 export const hostOf = (registry: string): string => registry.split('/')[0]!

@@ -1,5 +1,5 @@
 export { IMAGES, type ImageSource, localTag, NO_IMAGES } from './images.ts'
 export { install, NOTHING_CHANGED } from './install.ts'
-export { isRegistry, type Options, parseRegistry, poolEntryOf } from './options.ts'
+export { checksNamed, isRegistry, type Options, parseRegistry, poolEntryOf } from './options.ts'
 export type { Product } from './request.ts'
 export { IMPORT_IMAGE } from './temporary-pods.ts'

@@ -2,9 +2,9 @@
 import { seeDocs } from '../core/text/manual.ts'
 import { Failed } from '../inspect/failed.ts'
 import type { Terminal } from '../ports/index.ts'
-import { applyChange, CannotHeal, deliverImages, GotWorse } from './carry-out/index.ts'
+import { applyChange, CannotHeal, checkUnchanged, deliverImages, GotWorse } from './carry-out/index.ts'
 import { linesFor } from './command-lines.ts'
-import { isError } from './finding.ts'
+import { howToSkip, requireNoError } from './finding.ts'
 import { type DeployedImages, referencesOf } from './images.ts'
 import { isReady } from './objects.ts'
 import { type Change, describePlan, makePlan, type Plan } from './plan/index.ts'
@@ -26,38 +26,45 @@ export async function install(host: Host, request: Request): Promise<void> {
 
 async function run(host: Host, request: Request, made: string[]): Promise<void> {
   const { terminal } = host
+  const { options, invocation } = request
   const plan = makePlan(await terminal.step('checking the cluster', () => readCluster(host, request)), request)
   if ('message' in plan) throw new Error(plan.message)
+  const { change, hasWork } = plan
   terminal.print(describePlan(plan, request))
-  if (plan.findings.some(isError)) throw new Error('MetalLB would not work in this cluster')
+  requireNoError(plan.findings)
+  // The way back comes first, because a run that is killed prints no last lines.
+  if (change && hasWork) printUndo(terminal, change)
 
-  if (request.options.isDryRun) {
+  if (options.isDryRun) {
     terminal.print('\nThis dry run has changed nothing.')
-    printList(terminal, 'The Helm command would be:', helmLines(request, plan, plan.delivery.images))
-    return
+    return printList(terminal, 'The Helm command would be:', helmLines(request, plan, plan.delivery.images))
   }
-  if (!request.options.isConfirmed) await terminal.confirm(`\nDeploy to ${request.invocation.context}?`)
+  if (change && !hasWork) {
+    await checkUnchanged(host, request, plan)
+    return printEndOfSwitch(terminal, request, plan, change)
+  }
+  terminal.print('')
+  if (!options.isConfirmed) await terminal.confirm(`Deploy to ${invocation.context}?`)
   const images = await deliverImages(host, request, plan, made)
-  if (plan.change === undefined) return printImages(terminal, plan, images)
-  made.push(plan.change.target)
-  await changeCluster(host, request, plan, plan.change, images)
+  if (change === undefined) return printImages(terminal, plan, images)
+  made.push(change.target)
+  await changeCluster(host, request, plan, change, images)
 }
 
 async function changeCluster(host: Host, request: Request, plan: Plan, change: Change, images: DeployedImages) {
   const { terminal } = host
-  const isSwitch = change.verb === 'take over'
-  const printUndo = () => printList(terminal, `To undo ${isSwitch ? 'the switch' : 'this run'}:`, change.undo)
-  for (const line of helmLines(request, plan, images)) terminal.print(`\n  ${line}\n`)
+  if (request.options.isVerbose) printList(terminal, 'The Helm command is:', helmLines(request, plan, images))
   try {
-    const oldProblems = await applyChange(host, plan, change, images)
+    const oldProblems = await applyChange(host, request, plan, images)
     printList(terminal, 'These problems were there before this run:', oldProblems)
   } catch (error) {
-    if (isSwitch || error instanceof CannotHeal) printUndo()
+    if (change.isPartOfSwitch || error instanceof CannotHeal) printUndo(terminal, change)
     throw error
   }
-  printNextSteps(terminal, request, plan)
-  if (isSwitch) printUndo()
-  printHighAvailability(terminal, request, plan)
+  const skipped = plan.nodes.filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
+  terminal.print(skipped.length > 0 ? `MetalLB is running, except on ${skipped.join(', ')}.` : 'MetalLB is running.')
+  printNextSteps(terminal, request, plan, change)
+  printEndOfSwitch(terminal, request, plan, change)
 }
 
 function helmLines(request: Request, { change, place }: Plan, images: DeployedImages): string[] {
@@ -69,6 +76,10 @@ function printList(terminal: Terminal, title: string, lines: readonly string[]):
   if (lines.length > 0) terminal.print([title, ...lines].join('\n  '))
 }
 
+function printUndo(terminal: Terminal, { isPartOfSwitch, undo }: Change): void {
+  printList(terminal, `To undo ${isPartOfSwitch ? 'the switch' : 'this run'}:`, undo)
+}
+
 function printImages(terminal: Terminal, { delivery: { installed } }: Plan, images: DeployedImages): void {
   printList(terminal, '\nThe images are:', referencesOf(images))
   if (installed !== undefined && installed.tag !== images.tag)
@@ -78,34 +89,35 @@ function printImages(terminal: Terminal, { delivery: { installed } }: Plan, imag
     )
 }
 
-function printNextSteps(terminal: Terminal, request: Request, { place, nodes, delivery, change }: Plan): void {
-  const lines = linesFor(request, place)
-  const skipped = nodes.filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
-  terminal.print(skipped.length > 0 ? `MetalLB is running, except on ${skipped.join(', ')}.` : 'MetalLB is running.')
-  if (change?.verb === 'install')
-    terminal.print(`For a first Service, ${seeDocs('docs/guide/first-steps.md#3-a-service')}.`)
-  printList(terminal, 'To check it and your Services with metallbctl:', [lines.of('metallbctl', ['status'])])
-  printList(terminal, 'To test the failover in your network, from a machine outside the cluster:', [
-    lines.of('metallbctl', ['test']),
-  ])
-  if (delivery.method === 'import')
+function printNextSteps(terminal: Terminal, request: Request, plan: Plan, { verb }: Change): void {
+  const lines = linesFor(request, plan.place)
+  if (verb === 'install') terminal.print(`For a first Service, ${seeDocs('docs/guide/first-steps.md#3-a-service')}.`)
+  if (verb !== 'upgrade')
+    printList(terminal, 'To check it, and to test the failover from a machine outside the cluster:', [
+      lines.of('metallbctl', ['status']),
+      lines.of('metallbctl', ['test']),
+    ])
+  if (plan.delivery.importNodes.length > 0)
     terminal.print(`A node that is new or was skipped has no images. For it, run: ${lines.install(['--images-only'])}`)
 }
 
 /** The next run remembers the registry, but not how the images got there. */
-function printHighAvailability(terminal: Terminal, request: Request, { place, change }: Plan): void {
-  if (!change?.highAvailabilityArgs.length) return
-  const { isPlainHttp, importImage } = request.options
+function printEndOfSwitch(terminal: Terminal, request: Request, { place }: Plan, change: Change): void {
+  if (change.isPartOfSwitch) printUndo(terminal, change)
+  if (change.highAvailabilityArgs.length === 0) return
+  const { isPlainHttp, importImage, skippedChecks } = request.options
   const args = [...change.highAvailabilityArgs]
   if (isPlainHttp) args.push('--plain-http')
   if (importImage !== IMPORT_IMAGE) args.push('--import-image', importImage)
+  if (skippedChecks.length > 0) args.push('--skip-check', skippedChecks.join())
   const line = linesFor(request, place).install(args)
   printList(terminal, 'To turn on high availability, so that a dead node costs about a second:', [line])
 }
 
 function afterFailure(error: unknown, made: readonly string[]): string {
   if (error instanceof GotWorse) return 'The status above names the causes, and what to do next.'
-  if (error instanceof CannotHeal) return 'Undo it with the commands above, or remove the cause and run this again.'
+  if (error instanceof CannotHeal)
+    return `Undo it with the commands above, or remove the cause and run this again. ${howToSkip('stuck-pods')}`
   if (made.length === 0) return NOTHING_CHANGED
   return `These exist now, and the last one may be incomplete:
 ${made.map(what => `- ${what}`).join('\n')}

@@ -1,4 +1,5 @@
 /** The fields of Kubernetes objects that only the installer reads. */
+import { parseAllDocuments } from 'yaml'
 import {
   type DaemonSetResource,
   type DeploymentResource,
@@ -21,6 +22,8 @@ export type Node = NodeResource & {
 export interface Workload extends KubeObject {
   metadata: KubeObject['metadata'] & { managedFields?: { manager?: string }[] }
   spec: DeploymentResource['spec'] & DaemonSetResource['spec']
+  /** The counts of its Pods, and the generation that they are of. */
+  status?: Partial<Record<string, number>>
 }
 
 export type Container = NonNullable<NonNullable<PodResource['spec']>['containers']>[number] & {
@@ -56,6 +59,27 @@ export const isSameObject = (one: KubeObject, other: KubeObject): boolean => tit
 
 export function ofType<T extends KubeObject>({ kind }: ResourceType<T>, objects: readonly KubeObject[]): T[] {
   return objects.filter((object): object is T => object.kind === kind)
+}
+
+/** The objects in Helm's output. */
+export const parseManifests = (text: string): KubeObject[] =>
+  parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
+
+/** A Pod that has ended holds nothing of its node. */
+export const isActive = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
+
+/** Affinities are not read, so a node may count that gets no Pod. */
+export function mayRunOn(workload: Workload, { metadata, spec }: Node): boolean {
+  const { nodeSelector = {}, tolerations = [] } = workload.spec.template.spec
+  const taints = spec?.taints?.filter(({ effect }) => effect !== 'PreferNoSchedule') ?? []
+  // A DaemonSet tolerates the taints of Kubernetes itself, such as that of a cordon.
+  const isTolerated = (key: string) =>
+    tolerations.some(one => !one.key || one.key === key) ||
+    (workload.kind === 'DaemonSet' && key.startsWith('node.kubernetes.io/'))
+  return (
+    Object.entries(nodeSelector).every(([label, value]) => metadata.labels?.[label] === value) &&
+    taints.every(({ key }) => isTolerated(key))
+  )
 }
 
 export const containersOf = ({ spec }: Pod): Container[] => [

@@ -1,5 +1,6 @@
 /** What the user has asked for on the command line. */
 import { BITS, parseAddress, parseAddressEntry } from '../core/ip/index.ts'
+import { CHECKS, type Check } from './finding.ts'
 
 export interface Options {
   /** The user's values, as arguments for Helm. */
@@ -15,6 +16,8 @@ export interface Options {
   readonly registry: string | undefined
   readonly wantsPullSecret: boolean
   readonly isPlainHttp: boolean
+  readonly skippedChecks: readonly Check[]
+  readonly isVerbose: boolean
   readonly isDryRun: boolean
   readonly isConfirmed: boolean
 }
@@ -30,6 +33,13 @@ export function parseRegistry(text: string): string {
   if (!isRegistry(registry))
     throw new Error(`--registry ${registry}: write a host and a path in lower case, without a scheme or a tag`)
   return registry
+}
+
+/** The checks that one name of `--skip-check` stands for. */
+export function checksNamed(name: string): readonly Check[] {
+  const checks = CHECKS.filter(check => name === 'all' || check === name)
+  if (checks.length === 0) throw new Error(`--skip-check ${name}: write all, or some of ${CHECKS.join(', ')}`)
+  return checks
 }
 
 /** Writes out what a pool does not accept: a single address, and a range such as 192.168.1.240-250. */

@@ -49,6 +49,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['deploy-kubeconfig', 'deploy-registry'],
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
+  { name: 'deploy-plan', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-plan'] },
   { name: 'package', nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['release-package'] },
   {
     name: 'guards',

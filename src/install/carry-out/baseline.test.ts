@@ -59,7 +59,11 @@ function baselineOf({ verb = 'upgrade', configuration = LAYER_2, problems = [], 
     list: async ({ kind }: ResourceType<KubeObject>) => [...OBJECTS, ...configuration].filter(one => one.kind === kind),
     status: async () => ({ problems, routers: [], unread: [] }),
   }
-  return readBaseline({ ...fakeHost(), hash: sha256 } as never, cluster as never, { verb, acceptedLosses } as never)
+  return readBaseline(
+    { ...fakeHost(), hash: sha256 } as never,
+    cluster as never,
+    { verb, acceptedLosses, objects: [] } as never,
+  )
 }
 
 const SERVED: Record<string, [before: Before, served: string[]]> = {

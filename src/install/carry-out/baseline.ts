@@ -5,8 +5,10 @@ import { type PlannedAnnouncement, planCluster } from '../../inspect/plan/index.
 import { listCluster } from '../../inspect/source/index.ts'
 import type { ProblemRow } from '../../inspect/status/index.ts'
 import type { Cluster, Status } from '../cluster.ts'
+import { belongsTo, type Pod, type Workload } from '../objects.ts'
 import type { Change } from '../plan/index.ts'
 import type { Host } from '../request.ts'
+import { isWorkload } from '../running.ts'
 import { versionOf } from './stuck-pods.ts'
 import { downSessionsOfUpstream } from './upstream-sessions.ts'
 
@@ -19,6 +21,8 @@ export interface Baseline {
   readonly failures: ReadonlySet<string>
   /** The events of earlier preemptions, as `versionOf` names them. */
   readonly preemptions: ReadonlySet<string>
+  /** Those of the change. Only their Pods' preemptions count. */
+  readonly workloads: readonly Workload[]
 }
 
 const sessionKey = (router: string, node: string) => `session ${router} ${node}`
@@ -40,18 +44,24 @@ export async function addressesIn(cluster: Pick<Cluster, 'list'>): Promise<Map<s
   )
 }
 
-type Preemption = EventResource & { related?: { namespace?: string } }
+type Preemption = EventResource & { related?: { uid?: string } }
 
 /** The scheduler records a preemption at the victim, with the Pod that took its place as the related object. */
-export async function preemptionsIn(cluster: Pick<Cluster, 'get' | 'namespace'>): Promise<EventResource[]> {
+export async function preemptionsBy(
+  cluster: Pick<Cluster, 'get'>,
+  workloads: readonly Workload[],
+): Promise<EventResource[]> {
   const events = await cluster.get<Preemption>('events', '--all-namespaces', '--field-selector=reason=Preempted')
-  return events.filter(({ related }) => related?.namespace === cluster.namespace)
+  if (events.length === 0) return []
+  const ours = (await cluster.get<Pod>('pods')).filter(pod => workloads.some(workload => belongsTo(pod, workload)))
+  return events.filter(({ related }) => ours.some(({ metadata }) => metadata.uid === related?.uid))
 }
 
 export async function readBaseline({ clock, hash }: Host, cluster: Cluster, change: Change): Promise<Baseline> {
   const accepted = new Set(change.acceptedLosses.map(({ service }) => service))
-  const preemptions = new Set((await preemptionsIn(cluster)).map(versionOf))
-  if (change.verb === 'install') return { served: new Map(), accepted, failures: new Set(), preemptions }
+  const workloads = change.objects.filter(isWorkload)
+  const preemptions = new Set((await preemptionsBy(cluster, workloads)).map(versionOf))
+  if (change.verb === 'install') return { served: new Map(), accepted, failures: new Set(), preemptions, workloads }
   const [status, addresses, announcements] = await Promise.all([
     cluster.status(),
     addressesIn(cluster),
@@ -73,7 +83,7 @@ export async function readBaseline({ clock, hash }: Host, cluster: Cluster, chan
   const served = [...addresses].filter(
     ([key, { length }]) => length > 0 && !excused.has(key) && (announcements?.get(key)?.some(reachesClients) ?? true),
   )
-  return { served: new Map(served), accepted, failures, preemptions }
+  return { served: new Map(served), accepted, failures, preemptions, workloads }
 }
 
 /** A session that is not reported yet is worth waiting for, unless the user may not read the reports. */

@@ -3,7 +3,7 @@ import { ipAddressPools } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { Interrupted, sleep } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
-import { formatFinding, isError } from '../finding.ts'
+import { type Finding, formatFinding, requireNoError, withSkipped } from '../finding.ts'
 import { type DeployedImages, hostOf, IMAGES, PULL_SECRET, referenceOf, referencesOf } from '../images.ts'
 import { architecturesOf, belongsTo, containersOf, type Pod, type Workload } from '../objects.ts'
 import { type Change, checkPods, DEFAULT_POOL, type HelmAction, type KubectlAction, type Plan } from '../plan/index.ts'
@@ -11,13 +11,14 @@ import { tryPods } from '../read/index.ts'
 import type { Host, Request } from '../request.ts'
 import { isComponent, isWorkload } from '../running.ts'
 import { pullTestPod } from '../temporary-pods.ts'
-import { readBaseline } from './baseline.ts'
+import { failuresIn, readBaseline } from './baseline.ts'
 import { closingCheck } from './closing-check.ts'
-import { importImages, removeTemporaryPods } from './import.ts'
+import { importImages } from './import.ts'
 import { rethrowWithJobLog } from './job-log.ts'
 import { testPull } from './pull-test.ts'
 import { waitForRollout } from './rollout.ts'
 import { CannotHeal, StuckPods } from './stuck-pods.ts'
+import { removeTemporaryPods } from './temporary-pods.ts'
 import { watched } from './watch.ts'
 
 const POD_CHECK_INTERVAL_MS = 2000
@@ -33,10 +34,12 @@ export async function deliverImages(host: Host, request: Request, plan: Plan, ma
 
   if (plan.needsNamespace) {
     made.push(`the namespace ${cluster.namespace}`)
-    await host.terminal.step('preparing the namespace', () => prepareNamespace(host, cluster))
-    await requireAdmission(cluster, plan, importImage)
+    await prepareNamespace(host, cluster)
+    // Only now can the API server answer for the Pods.
+    const trials = await tryPods(cluster, { objects: change?.objects ?? [], running: [], delivery, importImage })
+    judge(host, request, plan, checkPods(trials, { isNamespacePrepared: true }))
   }
-  await removeTemporaryPods(host, cluster)
+  if (plan.leftPods.length > 0) await removeTemporaryPods(host, cluster, plan.leftPods)
   if (registry !== undefined && wantsPullSecret) {
     made.push(`the Secret ${PULL_SECRET}`)
     await cluster.apply({
@@ -59,19 +62,42 @@ export async function deliverImages(host: Host, request: Request, plan: Plan, ma
       await host.terminal.step(`pushing ${referenceOf(name, images)}`, () => host.images!.push(name, registry!, tag))
   }
   const speakers = change?.objects.filter(isWorkload).find(workload => isComponent(workload, 'speaker'))
-  if (pullTestNode && speakers) await testPull(host, cluster, pullTestPod(pullTestNode, referencesOf(images), speakers))
+  if (pullTestNode && speakers) {
+    const pod = pullTestPod(pullTestNode, referencesOf(images), speakers)
+    const findings = await host.terminal.step(`pulling the images on ${pullTestNode}`, () =>
+      testPull(host, cluster, pod),
+    )
+    judge(host, request, plan, findings)
+  }
   return images
 }
 
+/** Prints the findings that the plan did not have, and throws if one is an error. */
+function judge({ terminal }: Host, { options }: Request, plan: Plan, found: readonly Finding[]): void {
+  const findings = withSkipped(options.skippedChecks, found)
+  const printed = plan.findings.map(formatFinding)
+  for (const line of findings.map(formatFinding)) if (!printed.includes(line)) terminal.print(line)
+  requireNoError(findings)
+}
+
+/** For a run that has nothing to do. It fails at no problem, because it has caused none. */
+export async function checkUnchanged(host: Host, { options }: Request, plan: Plan): Promise<void> {
+  if (!plan.canReadStatus) return
+  const cluster = new Cluster(host.programs, plan.place)
+  const status = await cluster.status()
+  const isFine = failuresIn(status).length === 0 && status.unread.length === 0
+  if (isFine && !options.isVerbose) host.terminal.print('metallbctl status finds no failure.')
+  else await printStatus(host, cluster)
+}
+
 /** Returns the problems that the cluster had before, and still has. */
-export async function applyChange(host: Host, plan: Plan, change: Change, images: DeployedImages) {
-  const { terminal, clock } = host
+export async function applyChange(host: Host, { options }: Request, plan: Plan, images: DeployedImages) {
+  const change = plan.change!
+  const { clock } = host
   const cluster = new Cluster(host.programs, plan.place)
   const action = change.actionWith(images)
-  const stuck = new StuckPods(cluster, clock)
-  const [baseline] = await terminal.step('recording what works now', () =>
-    Promise.all([readBaseline(host, cluster, change), stuck.start()]),
-  )
+  const stuck = new StuckPods(cluster, clock, change.objects)
+  const [baseline] = await Promise.all([plan.canReadStatus && readBaseline(host, cluster, change), stuck.start()])
   const workloads = change.objects.filter(isWorkload)
   const hasOurImage = (pod: Pod) => containersOf(pod).some(({ image = '' }) => referencesOf(images).includes(image))
   const isOf = (some: readonly Workload[], pod: Pod) => some.some(workload => belongsTo(pod, workload))
@@ -91,9 +117,11 @@ export async function applyChange(host: Host, plan: Plan, change: Change, images
       await applyRelease(host, cluster, change, action, stop)
       await waitFor(workloads)
     }
-    await watched(clock, POD_CHECK_INTERVAL_MS, () => stuck.find(counts), rollOut)
+    const findStuck = async () => (options.skippedChecks.includes('stuck-pods') ? undefined : stuck.find(counts))
+    await watched(clock, POD_CHECK_INTERVAL_MS, findStuck, rollOut)
+    if (!baseline) return []
     const oldProblems = await closingCheck(host, cluster, baseline)
-    await printStatus(host, cluster)
+    if (options.isVerbose || change.isPartOfSwitch || oldProblems.length > 0) await printStatus(host, cluster)
     return oldProblems
   } catch (error) {
     // Helm and kubectl only report a timeout, and the status has the cause.
@@ -142,11 +170,13 @@ async function applyManifests(
   await waitFor(daemonSets.filter(isWorkload))
 }
 
-/** They warn of misspelt values. Their advice on waiting and on high availability is this command's to give. */
+/** This command gives its own advice on waiting and on high availability, and the plan has named misspelt values. */
 function notesIn(output: string): string {
   return (output.split('NOTES:')[1] ?? '')
     .replace(/^MetalLB is installed.*\n(\n {2}.*)+/m, '')
     .replace(/^High availability is off.*(\n.+)*/m, '')
+    .replace(/^The value .*/gm, '')
+    .replace(/\n{3,}/g, '\n\n')
     .trim()
 }
 
@@ -159,13 +189,6 @@ export async function requireAddresses(cluster: Pick<Cluster, 'list' | 'namespac
     'the addresses were not applied, because the cluster changed during this run: ' +
       `the pool ${DEFAULT_POOL} has ${actual.join(', ') || 'no range'}`,
   )
-}
-
-/** Only now can the API server answer for the Pods in their own namespace. */
-async function requireAdmission(cluster: Cluster, { change, delivery }: Plan, importImage: string): Promise<void> {
-  const trials = await tryPods(cluster, change?.objects ?? [], delivery, importImage)
-  const errors = checkPods(trials, { isNamespacePrepared: true }).filter(isError)
-  if (errors.length > 0) throw new Error(['the new Pods cannot run.', ...errors.map(formatFinding)].join('\n'))
 }
 
 async function prepareNamespace({ clock }: Host, cluster: Cluster): Promise<void> {

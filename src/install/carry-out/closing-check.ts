@@ -6,13 +6,13 @@ import type { ProblemRow } from '../../inspect/status/index.ts'
 import { Interrupted, sleep } from '../../ports/index.ts'
 import type { Cluster, Status } from '../cluster.ts'
 import type { Host } from '../request.ts'
-import { addressesIn, type Baseline, failuresIn, keysOf, preemptionsIn } from './baseline.ts'
+import { addressesIn, type Baseline, failuresIn, keysOf, preemptionsBy } from './baseline.ts'
 import { versionOf } from './stuck-pods.ts'
 
 /** Another run would not mend this, but take it for an old problem. */
 export class GotWorse extends Error {}
 
-type Target = Pick<Cluster, 'status' | 'downNodes' | 'list' | 'get' | 'namespace'>
+type Target = Pick<Cluster, 'status' | 'downNodes' | 'list' | 'get'>
 
 interface Verdict {
   readonly worse: readonly string[]
@@ -30,7 +30,6 @@ export async function closingCheck(
   cluster: Target,
   baseline: Baseline,
 ): Promise<readonly string[]> {
-  terminal.print('comparing with the state before this run')
   const start = clock.monotonic()
   let shown = ''
   for (;;) {
@@ -40,7 +39,7 @@ export async function closingCheck(
       throw new GotWorse(['MetalLB is installed, but this got worse:', ...lost, ...worse].join('\n  '))
     if (worse.length === 0 && (old.length === 0 || elapsedMs > SETTLE_MS)) return old
     const [reason = ''] = worse
-    if (reason !== '' && reason !== shown) terminal.print(`  waiting: ${reason}`)
+    if (reason !== '' && reason !== shown) terminal.print(`waiting: ${reason}`)
     shown = reason
     await sleep(clock, AGAIN_MS)
   }
@@ -52,7 +51,7 @@ async function compare(cluster: Target, baseline: Baseline): Promise<Verdict & {
       cluster.status(),
       cluster.downNodes(),
       addressesIn(cluster),
-      preemptionsIn(cluster),
+      preemptionsBy(cluster, baseline.workloads),
     ])
     const victims = preemptions
       .filter(event => !baseline.preemptions.has(versionOf(event)))

@@ -5,14 +5,15 @@ import { IMAGES, NO_REGISTRY, referenceOf, referencesOf } from '../images.ts'
 import { dataDirectoryOf } from '../k3s.ts'
 import { architectureOf, type Node } from '../objects.ts'
 import type { Host } from '../request.ts'
-import { IMPORT_APP, IMPORT_SELECTOR, importPod } from '../temporary-pods.ts'
+import { importPod } from '../temporary-pods.ts'
+import { removeTemporaryPods } from './temporary-pods.ts'
 import { watched } from './watch.ts'
 
 /** kubelet's garbage collection spares images with this label. */
 const PINNED = 'io.cri-containerd.pinned'
 const NODE_CHECK_INTERVAL_MS = 5000
 
-type Target = Pick<Cluster, 'kubectl' | 'downNodes'>
+type Target = Pick<Cluster, 'kubectl' | 'downNodes' | 'namespace'>
 
 interface Import {
   readonly tag: string
@@ -39,22 +40,20 @@ export async function importImages(
       (await cluster.downNodes()).includes(name)
         ? new Error(`${name} is no longer ready. The next run skips it`)
         : undefined
+    const created: string[] = []
     const work = async (stop: Promise<Error>) => {
-      const ctr = await startPod(cluster, node, settings, stop)
+      const input = JSON.stringify(importPod(name, settings.importImage))
+      const pod = await cluster.kubectl(['create', '--filename=-', '--output=jsonpath={.metadata.name}'], { input })
+      created.push(pod)
+      const ctr = await ctrIn(cluster, pod, ['sh', '-c', settings.ctrScript, 'sh', dataDirectoryOf(node)], stop)
       await importWith(ctr, () => host.images!.archive(architectureOf(node), references), settings)
     }
     await host.terminal.step(`importing the images into ${name}`, () =>
-      watched(host.clock, NODE_CHECK_INTERVAL_MS, findDeath, work).finally(() => removeTemporaryPods(host, cluster)),
+      watched(host.clock, NODE_CHECK_INTERVAL_MS, findDeath, work).finally(() =>
+        removeTemporaryPods(host, cluster, created),
+      ),
     )
   }
-}
-
-/** Also removes those of a run that was killed. It waits for no node, and only warns, to hide no other error. */
-export async function removeTemporaryPods({ terminal }: Pick<Host, 'terminal'>, cluster: Target): Promise<void> {
-  const args = ['delete', 'pods', IMPORT_SELECTOR, '--force', '--wait=false', '--request-timeout=20s']
-  await cluster.kubectl(args, { isCleanup: true }).catch(error => {
-    terminal.print(`warning: a Pod ${IMPORT_APP}-* may be left, which the next run removes: ${error.message}`)
-  })
 }
 
 async function importWith(ctr: Ctr, archive: () => Promise<Uint8Array>, { tag, installedTag = tag }: Import) {
@@ -70,9 +69,8 @@ async function importWith(ctr: Ctr, archive: () => Promise<Uint8Array>, { tag, i
   for (const reference of pinned) if (!kept.includes(reference)) await ctr(['images', 'label', reference, `${PINNED}=`])
 }
 
-async function startPod(cluster: Target, node: Node, settings: Import, stop: Promise<Error>): Promise<Ctr> {
-  const input = JSON.stringify(importPod(node.metadata.name, settings.importImage))
-  const pod = await cluster.kubectl(['create', '--filename=-', '--output=jsonpath={.metadata.name}'], { input })
+/** Waits until the Pod runs. `command` runs ctr in it. */
+async function ctrIn(cluster: Target, pod: string, command: readonly string[], stop: Promise<Error>): Promise<Ctr> {
   await cluster
     .kubectl(['wait', '--for=condition=Ready', '--timeout=2m', `pod/${pod}`], { stop })
     .catch(async error => {
@@ -84,7 +82,6 @@ async function startPod(cluster: Target, node: Node, settings: Import, stop: Pro
           `and --registry needs none.\n${events}`,
       )
     })
-  const command = ['sh', '-c', settings.ctrScript, 'sh', dataDirectoryOf(node)]
   return (args, input) =>
     cluster.kubectl(['exec', `--stdin=${input !== undefined}`, pod, '--', ...command, ...args], { input, stop })
 }

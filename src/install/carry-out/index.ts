@@ -1,3 +1,3 @@
-export { applyChange, deliverImages } from './carry-out.ts'
+export { applyChange, checkUnchanged, deliverImages } from './carry-out.ts'
 export { GotWorse } from './closing-check.ts'
 export { CannotHeal } from './stuck-pods.ts'

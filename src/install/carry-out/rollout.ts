@@ -16,23 +16,24 @@ export async function waitForRollout(
   nodeCount: number,
   stop?: Promise<Error>,
 ): Promise<void> {
-  for (const workload of workloads.filter(isRolling)) {
-    const { kind, metadata } = workload
-    // Speakers are replaced one at a time.
-    const deadline = clock.monotonic() + (3 + nodeCount) * 60_000
-    const hasEnded = () =>
-      cluster.kubectl(['rollout', 'status', `${kind}/${metadata.name}`, '--timeout=10s'], { stop }).then(
-        () => true,
-        failure => {
-          if (failure instanceof CannotHeal) throw failure
-          if (clock.monotonic() > deadline || !/timed out|deadline exceeded/.test(failure.message)) throw failure
-          return false
-        },
-      )
-    await terminal.step(`waiting for ${metadata.name}`, async () => {
-      while (!(await hasEnded())) await deletePodsOfDownNodes(terminal, cluster, workload)
-    })
-  }
+  const rolling = workloads.filter(isRolling)
+  const hasEnded = ({ kind, metadata }: Workload, deadline: number) =>
+    cluster.kubectl(['rollout', 'status', `${kind}/${metadata.name}`, '--timeout=10s'], { stop }).then(
+      () => true,
+      failure => {
+        if (failure instanceof CannotHeal || !/timed out|deadline exceeded/.test(failure.message)) throw failure
+        if (clock.monotonic() > deadline) throw new Error(`the rollout of ${metadata.name} has not ended in time`)
+        return false
+      },
+    )
+  if (rolling.length === 0) return
+  await terminal.step(`waiting for ${rolling.map(({ metadata }) => metadata.name).join(', ')}`, async () => {
+    for (const workload of rolling) {
+      // Speakers are replaced one at a time.
+      const deadline = clock.monotonic() + (3 + nodeCount) * 60_000
+      while (!(await hasEnded(workload, deadline))) await deletePodsOfDownNodes(terminal, cluster, workload)
+    }
+  })
 }
 
 /**

@@ -8,11 +8,17 @@ interface Scene {
   readonly events?: readonly object[]
 }
 
+const OURS = [
+  { kind: 'DaemonSet', metadata: { name: 'speaker' } },
+  { kind: 'Deployment', metadata: { name: 'controller' } },
+]
+
 /** What is reported in the last scene. The scenes follow one another at 20 s, and the first is before the change. */
 async function causeAfter(first: Scene, ...later: Scene[]): Promise<string> {
   let [scene, nowMs] = [first, 0]
   const get = async (kind: string) => (scene[kind as keyof Scene] ?? []) as never[]
-  const stuck = new StuckPods({ get, downNodes: async () => ['off'] }, { ...fakeHost().clock, monotonic: () => nowMs })
+  const clock = { ...fakeHost().clock, monotonic: () => nowMs }
+  const stuck = new StuckPods({ get, downNodes: async () => ['off'] }, clock, OURS)
   await stuck.start()
   let cause = ''
   for (scene of later) {
@@ -37,16 +43,12 @@ const KILLED = waiting('CrashLoopBackOff', {
   lastState: { terminated: { reason: 'OOMKilled', exitCode: 137 } },
 })
 const PENDING = withStatus({ conditions: [{ reason: 'Unschedulable', message: 'Insufficient cpu' }] })
-const REFUSED = {
+const refused = (kind: string, name: string) => ({
   events: [
-    {
-      metadata: { uid: '2' },
-      involvedObject: { kind: 'DaemonSet', name: 'speaker', uid: '3' },
-      message: 'denied',
-      lastTimestamp: '10:00',
-    },
+    { metadata: { uid: '2' }, involvedObject: { kind, name, uid: '3' }, message: 'denied', lastTimestamp: '10:00' },
   ],
-}
+})
+const REFUSED = refused('DaemonSet', 'speaker')
 
 test('a trouble that lasts is reported with its cause', async () => {
   assert.match(
@@ -70,4 +72,11 @@ test('neither is one from before the change, or on a node that is off', async ()
   assert.equal(await causeAfter(NO_IMAGE, NO_IMAGE, NO_IMAGE), '')
   assert.equal(await causeAfter(REFUSED, REFUSED, REFUSED), '')
   assert.equal(await causeAfter({}, off, off), '')
+})
+
+test("another application's refused Pods are none of ours", async () => {
+  const causeOf = (scene: Scene) => causeAfter({}, scene, scene)
+  assert.match(await causeOf(refused('ReplicaSet', 'controller-5d8f7')), /ReplicaSet controller-5d8f7 cannot create/)
+  assert.equal(await causeOf(refused('ReplicaSet', 'controller-of-ingress-5d8f7')), '')
+  assert.equal(await causeOf(refused('StatefulSet', 'speaker')), '')
 })

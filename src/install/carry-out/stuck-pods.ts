@@ -1,8 +1,9 @@
 /** Finds out that a rollout cannot heal. Helm and kubectl would wait for minutes, and then report only a timeout. */
 import { type EventResource, isPodReady } from '../../api/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Clock } from '../../ports/index.ts'
 import type { Cluster } from '../cluster.ts'
-import type { Pod } from '../objects.ts'
+import { type Pod, titleOf } from '../objects.ts'
 
 /** Another run would end the same way. */
 export class CannotHeal extends Error {}
@@ -14,14 +15,17 @@ const WAITING_REASONS = /^(ErrImage|ImagePullBackOff|InvalidImageName|Create\w+E
 export class StuckPods {
   readonly #cluster: Pick<Cluster, 'get' | 'downNodes'>
   readonly #clock: Clock
+  readonly #objects: readonly KubeObject[]
   /** The uids of the Pods, and the versions of the events, that were there before the change. */
   #old = new Set<string | undefined>()
   /** When each Pod or workload was first seen in trouble. */
   readonly #since = new Map<string, number>()
 
-  constructor(cluster: Pick<Cluster, 'get' | 'downNodes'>, clock: Clock) {
+  /** `objects` are those of the change. Other applications may share their namespace. */
+  constructor(cluster: Pick<Cluster, 'get' | 'downNodes'>, clock: Clock, objects: readonly KubeObject[]) {
     this.#cluster = cluster
     this.#clock = clock
+    this.#objects = objects
   }
 
   /** Call it before the change. */
@@ -42,7 +46,8 @@ export class StuckPods {
     const troubles = new Map<string, string>()
     for (const pod of failing)
       if (!down.includes(pod.spec?.nodeName ?? '')) troubles.set(`Pod ${pod.metadata.name}`, troubleOf(pod)!)
-    for (const event of events.filter(one => !this.#old.has(versionOf(one)) && !hasPodSince(one, pods)))
+    const refusals = events.filter(event => !this.#old.has(versionOf(event)) && isAbout(this.#objects, event))
+    for (const event of refusals.filter(one => !hasPodSince(one, pods)))
       troubles.set(`${event.involvedObject.kind} ${event.involvedObject.name}`, `cannot create Pods: ${event.message}`)
 
     const now = this.#clock.monotonic()
@@ -63,6 +68,12 @@ export class StuckPods {
 }
 
 export const versionOf = ({ metadata }: EventResource): string => `${metadata.uid} ${metadata.resourceVersion}`
+
+/** A Deployment creates its Pods through a ReplicaSet, which has its name and a hash. */
+function isAbout(objects: readonly KubeObject[], { involvedObject: { kind, name = '' } }: EventResource): boolean {
+  const title = kind === 'ReplicaSet' ? `Deployment ${name.replace(/-[^-]*$/, '')}` : `${kind} ${name}`
+  return objects.some(object => titleOf(object) === title)
+}
 
 function hasPodSince({ involvedObject, lastTimestamp = '' }: EventResource, pods: readonly Pod[]): boolean {
   return pods.some(

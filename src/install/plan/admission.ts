@@ -1,6 +1,6 @@
 /** Can the new Pods run? This judges what the API server has answered to a dry run of each. */
 import { seeDocs } from '../../core/text/manual.ts'
-import { error, type Finding, warning } from '../finding.ts'
+import { type Finding, failure, warning } from '../finding.ts'
 import { amountOf, type Container, containersOf } from '../objects.ts'
 import { lacksPermission } from '../permissions.ts'
 import type { PodTrial } from './observation.ts'
@@ -15,24 +15,25 @@ const PROGRAMS = ['controller', 'speaker', 'return-path', 'configure']
 /** The run labels the namespace for privileged Pods. Before that, Pod Security's answer does not count. */
 export function checkPods(trials: readonly PodTrial[], { isNamespacePrepared }: { isNamespacePrepared: boolean }) {
   return trials.flatMap((trial): Finding[] => {
-    if (trial.refusal === undefined) return [...checkImages(trial), ...checkMemory(trial)]
+    if (trial.refusal === undefined) return [...checkImages(trial), ...checkMemory(trial), ...checkJob(trial)]
     if (!isNamespacePrepared && trial.refusal.includes('violates PodSecurity')) return []
     return [findingForRefusal(trial, trial.refusal)]
   })
 }
 
-function findingForRefusal({ owner, isElsewhere }: PodTrial, refusal: string): Finding {
-  if (lacksPermission(refusal)) return warning(`it is not known whether the Pods of ${owner} can run: ${refusal}`)
-  if (isElsewhere)
+function findingForRefusal({ owner, leftOut }: PodTrial, refusal: string): Finding {
+  const unknown = `it is not known whether the Pods of ${owner} can run`
+  if (lacksPermission(refusal)) return warning(`${unknown}: ${refusal}`)
+  if (leftOut)
     return warning(
-      `the namespace default refuses the Pods of ${owner}. ` +
-        `If the new namespace does too, the command stops after creating it: ${refusal}`,
+      `${unknown}. A trial Pod was refused, but it lacks their ${leftOut.join(' and ')}, ` +
+        `whose object this run has yet to create: ${refusal}`,
     )
   // The dry run counts as one more Pod, and the real one takes the place of an old one.
   if (refusal.includes('exceeded quota'))
     return warning(`the quota has room for a Pod of ${owner} only if an old one frees enough: ${refusal}`)
   const remedy = owner === IMPORTER ? ' --registry needs no such Pod.' : ''
-  return error(`the cluster refuses the Pods of ${owner}.${remedy} The API server says: ${refusal}`)
+  return failure('admission', `the cluster refuses the Pods of ${owner}.${remedy} The API server says: ${refusal}`)
 }
 
 /** An imported image exists only on the nodes, and only under its own name. */
@@ -41,9 +42,13 @@ function checkImages({ owner, sent, admitted }: PodTrial): Finding[] {
   const result = containersOf(admitted ?? sent).filter(one => imported.some(({ name }) => name === one.name))
   const remedy = 'so imported images cannot run: add --registry'
   if (result.some(({ imagePullPolicy }) => imagePullPolicy === 'Always'))
-    return [error(`the cluster makes the Pods of ${owner} pull their images (AlwaysPullImages), ${remedy}`)]
+    return [
+      failure('image-import', `the cluster makes the Pods of ${owner} pull their images (AlwaysPullImages), ${remedy}`),
+    ]
   const renamed = result.find(one => !imported.some(({ image }) => image === one.image))
-  return renamed ? [error(`the cluster changes an image of ${owner} to ${renamed.image}, ${remedy}`)] : []
+  return renamed
+    ? [failure('image-import', `the cluster changes an image of ${owner} to ${renamed.image}, ${remedy}`)]
+    : []
 }
 
 /** The limit may be the user's own, or the default of a LimitRange. */
@@ -53,9 +58,22 @@ function* checkMemory({ owner, sent, admitted = sent }: PodTrial): Iterable<Find
   for (const { resources } of containersOf(admitted).filter(isOurs)) {
     const limit = resources?.limits?.memory
     if (limit !== undefined && amountOf(limit) < amountOf(MIN_MEMORY))
-      yield error(
+      yield failure(
+        'memory-limit',
         `${owner} has the memory limit ${limit}, and our programs need at least ${MIN_MEMORY}. ` +
           `Raise it first (${seeDocs('docs/performance.md#footprint')})`,
       )
   }
+}
+
+/** A Job ends only when all its containers have. A sidecar among the init containers does not hold it up. */
+function* checkJob({ owner, sent, admitted = sent }: PodTrial): Iterable<Finding> {
+  const isOurs = ({ name }: Container) => sent.spec?.containers?.some(one => one.name === name)
+  const added = admitted.spec?.containers?.find(container => !isOurs(container))
+  if (added && owner.startsWith('Job '))
+    yield failure(
+      'job-sidecar',
+      `the cluster adds the container ${added.name} to the Pod of ${owner}, which then never ends. ` +
+        'Turn that off for the namespace, or by an annotation in the value controller.podAnnotations',
+    )
 }

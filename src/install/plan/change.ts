@@ -3,6 +3,7 @@ import type { Loss } from '../../control/configure/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Finding } from '../finding.ts'
 import type { DeployedImages } from '../images.ts'
+import type { ValueVersions } from './difference/values.ts'
 
 export type Verb = 'install' | 'upgrade' | 'take over'
 
@@ -10,12 +11,15 @@ export interface Change {
   readonly verb: Verb
   /** Such as `the Helm release metallb`. */
   readonly target: string
+  /** It is a switch, or continues one. */
+  readonly isPartOfSwitch: boolean
+  readonly values: ValueVersions
   readonly objects: readonly KubeObject[]
   /** What happens to pools, advertisements and peers, and which other objects are deleted. */
   readonly edits: readonly string[]
   readonly acceptedLosses: readonly Loss[]
   readonly findings: readonly Finding[]
-  /** The commands that undo this run. */
+  /** The commands that undo this run, or the whole switch. */
   readonly undo: readonly string[]
   /** The arguments of the run that turns high availability on. Empty unless this is a switch without it. */
   readonly highAvailabilityArgs: readonly string[]

@@ -12,7 +12,7 @@ import { hasAddressOfMetallb } from '../../inspect/plan/index.ts'
 import { containerOf } from '../../inspect/source/index.ts'
 import { check } from '../../inspect/validate/index.ts'
 import { PROBE_SOURCES } from '../../ports/index.ts'
-import { error, type Finding, note, warning } from '../finding.ts'
+import { error, type Finding, failure, note, warning } from '../finding.ts'
 import { ARCHITECTURES } from '../images.ts'
 import { runsServiceLb } from '../k3s.ts'
 import { isReady, millicoresOf, type Node } from '../objects.ts'
@@ -43,16 +43,19 @@ export function checkCluster(facts: Facts): Finding[] {
 
 /** Whether the nodes can get the images. */
 export function* checkNodes(nodes: readonly Node[], registry: string | undefined): Iterable<Finding> {
-  if (!nodes.some(isReady)) yield error('no node is ready')
+  if (!nodes.some(isReady)) yield failure('nodes', 'no node is ready')
   for (const { metadata } of nodes.filter(node => !isReady(node)))
     yield warning(`${metadata.name} is not ready, and is skipped`)
   for (const node of nodes.filter(isReady)) {
     const { metadata, status } = node
     const { architecture, osImage, containerRuntimeVersion: runtime } = status.nodeInfo
     if (!ARCHITECTURES.includes(architecture))
-      yield error(`${metadata.name} is ${architecture}, for which there is no image`)
+      yield failure('nodes', `${metadata.name} is ${architecture}, for which there is no image`)
     if (registry === undefined && needsRegistry(node))
-      yield error(`${metadata.name} (${osImage}, ${runtime}) has no ctr that could import images: add --registry`)
+      yield failure(
+        'image-import',
+        `${metadata.name} (${osImage}, ${runtime}) has no ctr that could import images: add --registry`,
+      )
   }
 }
 
@@ -69,11 +72,20 @@ export function* checkRollout(objects: readonly KubeObject[], nodes: readonly No
     )
     if (!isRolling(workload)) yield warning(`${name} has the update strategy OnDelete: replace its Pods yourself`)
     else if (down && toleratesAll)
-      yield error(
+      yield failure(
+        'nodes',
         `${name} tolerates every taint, so its rollout would wait for ${down}: ` +
           'repair or delete that node. For a new node, --images-only is enough',
       )
   }
+}
+
+export function* checkStatus(statusFailure: string | undefined): Iterable<Finding> {
+  if (statusFailure !== undefined)
+    yield failure(
+      'status',
+      `metallbctl status cannot read the cluster, so the result cannot be checked: ${statusFailure}`,
+    )
 }
 
 /** A limit that suits upstream's Go programs can be too low for the start of Node.js. */
@@ -105,13 +117,17 @@ function keepsConnections(object: KubeObject): boolean {
 
 function* checkPlacement({ nodes, values: { controller, speaker, highAvailability } }: Facts): Iterable<Finding> {
   if (!speaker?.ignoreExcludeLB && nodes.every(({ metadata: { labels = {} } }) => EXCLUDE_LABEL in labels))
-    yield error(
+    yield failure(
+      'exclude-label',
       `all nodes have the label ${EXCLUDE_LABEL}, so none would announce: ` +
         'remove it, or add --set speaker.ignoreExcludeLB=true',
     )
   const areTainted = nodes.every(({ spec }) => spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule'))
   if (areTainted && !controller?.tolerations?.length)
-    yield error('all nodes have a taint, so the controller would not start: remove one, or set controller.tolerations')
+    yield failure(
+      'taints',
+      'all nodes have a taint, so the controller would not start: remove one, or set controller.tolerations',
+    )
   if (nodes.length === 1) yield note('with one node, there is no failover')
   if (nodes.length === 2 && highAvailability) yield note('fast endpoint removal needs three nodes')
   if (nodes.length > 1 && controller?.replicas === 1)
@@ -131,8 +147,10 @@ function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, v
       !hasAddressOfMetallb(one, [...pools, ...addressPools], ''),
   )
   const server = nodes.filter(isReady).find(runsServiceLb)
-  if (pod) yield error(`another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)
-  else if (server) yield error(`k3s runs its own load balancer on ${server.metadata.name}: ${remedy}`)
+  if (pod)
+    yield failure('other-load-balancer', `another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)
+  else if (server)
+    yield failure('other-load-balancer', `k3s runs its own load balancer on ${server.metadata.name}: ${remedy}`)
   else if (service)
     yield warning(
       `Service ${objectKey(service.metadata)} has an address of another load balancer, and may lose it. ` +
@@ -146,7 +164,8 @@ function* checkKubeProxy({ kubeProxy, configuration, dataPlane }: Facts): Iterab
     yield note("kube-proxy's settings are not known. In IPVS mode, it needs ipvs.strictARP: true")
   if (kubeProxy?.mode !== 'ipvs') return
   if (!kubeProxy.ipvs?.strictARP && configuration.some(({ kind }) => kind === 'L2Advertisement'))
-    yield error(
+    yield failure(
+      'strict-arp',
       'kube-proxy runs in IPVS mode without strictARP, so every node would answer ARP: ' +
         'set ipvs.strictARP: true in the ConfigMap kube-system/kube-proxy, and restart kube-proxy',
     )

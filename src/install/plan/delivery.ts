@@ -1,6 +1,14 @@
 /** Which images the Pods get, and how these reach the nodes. */
 import { type Finding, warning } from '../finding.ts'
-import { type DeployedImages, hasLocalTag, hostOf, referencesOf, UNKNOWN_REGISTRY, UNKNOWN_TAG } from '../images.ts'
+import {
+  areSameImages,
+  type DeployedImages,
+  hasLocalTag,
+  hostOf,
+  referencesOf,
+  UNKNOWN_REGISTRY,
+  UNKNOWN_TAG,
+} from '../images.ts'
 import { belongsTo, containersOf, isReady, type Node, type Pod } from '../objects.ts'
 import type { Request } from '../request.ts'
 import { isWorkload } from '../running.ts'
@@ -78,7 +86,7 @@ export function* checkRegistry(
 
 /** A dry run cannot show whether a registry has the images, and a speaker is stopped before its successor pulls. */
 export function pullTestNodeFor({ running, state }: Situation, { images, installed }: Delivery): string | undefined {
-  const areInstalled = installed?.registry === images.registry && installed?.tag === images.tag
+  const areInstalled = installed !== undefined && areSameImages(installed, images)
   if (running === undefined || images.registry === undefined || areInstalled) return undefined
   const ready = new Set(state.nodes.filter(isReady).map(({ metadata }) => metadata.name))
   return state.pods.find(pod => belongsTo(pod, running.main) && ready.has(pod.spec?.nodeName ?? ''))?.spec?.nodeName

@@ -1,85 +1,113 @@
-/** The plan as the user sees it before the question. Objects and privileges are read from what will be applied. */
+/** The plan as the user sees it before the question: what will be different, and what speaks against it. */
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { formatFinding, isError } from '../finding.ts'
-import { PULL_SECRET } from '../images.ts'
-import { architecturesOf, isReady } from '../objects.ts'
+import { shortList } from '../../core/text/words.ts'
+import { type Finding, formatFinding, isError } from '../finding.ts'
+import { areSameImages, type DeployedImages, PULL_SECRET } from '../images.ts'
+import { architecturesOf, isReady, titleOf } from '../objects.ts'
 import type { Request } from '../request.ts'
+import { isWorkload } from '../running.ts'
 import type { Change } from './change.ts'
+import type { Difference } from './difference/difference.ts'
+import { newClusterWrites, newPodPrivileges, writtenResources } from './difference/privileges.ts'
 import type { Plan } from './plan.ts'
-
-interface PodSpec {
-  hostNetwork?: boolean
-  containers: { securityContext?: { capabilities?: { add?: string[] } } }[]
-}
-
-interface Rendered extends KubeObject {
-  spec?: { template?: { spec: PodSpec } }
-  rules?: { resources?: string[]; verbs: string[] }[]
-}
-
-const READ_VERBS = ['get', 'list', 'watch']
 
 /** A plan with an error shows only its findings. */
 export function describePlan(plan: Plan, request: Request): string {
-  const findings = plan.findings.map(formatFinding)
-  return (plan.findings.some(isError) ? findings : ['', ...stepsOf(plan, request), '', ...findings]).join('\n')
+  const findings = shownFindings(plan, request).map(formatFinding)
+  if (plan.findings.some(isError)) return findings.join('\n')
+  const steps = plan.hasWork ? stepsOf(plan, request).map(step => `- ${step}`) : []
+  return ['', headlineOf(plan, request), ...steps, ...findings].join('\n')
+}
+
+/** A run that only changes a value repeats no note of the run before. */
+function shownFindings({ findings, change }: Plan, { options, product }: Request): readonly Finding[] {
+  const { former, values = [] } = change?.difference ?? {}
+  const isRoutine =
+    change?.verb === 'upgrade' &&
+    former?.version === product.version &&
+    !values.some(({ path }) => path === 'highAvailability')
+  return isRoutine && !options.isVerbose ? findings.filter(({ severity }) => severity !== 'note') : findings
+}
+
+function headlineOf({ change, place, hasWork, findings }: Plan, { product: { version } }: Request): string {
+  if (change === undefined) return 'This will:'
+  const target = `${change.target} in ${place.namespace}`
+  const former = change.difference.former?.version
+  if (!hasWork) return `Nothing to do for ${target}: version ${version} runs, with the wanted values and images.`
+  if (change.verb === 'install') return `This will install ${target}, with version ${version}:`
+  if (change.verb === 'take over') return `This will take over ${target}, from version ${former} to our ${version}:`
+  if (former === version) return `This will change ${target}, which stays at version ${version}:`
+  const verb = findings.some(({ check }) => check === 'downgrade') ? 'downgrade' : 'upgrade'
+  return `This will ${verb} ${target}${former ? ` from version ${former}` : ''} to ${version}:`
 }
 
 function stepsOf(plan: Plan, { options }: Request): string[] {
   const { place, delivery, nodes, change } = plan
-  const ready = nodes.filter(isReady)
-  const lines = ['This will:']
-  if (delivery.needsBuild) lines.push(`- build the images for ${architecturesOf(nodes).join(' and ')}`)
+  const steps = change?.difference.values.map(({ path, text }) => `${path}: ${text}`) ?? []
+  if (delivery.needsBuild) steps.push(`build the images for ${architecturesOf(nodes).join(' and ')}`)
   if (plan.needsNamespace)
-    lines.push(`- create the namespace ${place.namespace} if it is missing, and label it to admit privileged Pods`)
-  lines.push(...describeDelivery(plan, options.importImage))
-  if (options.wantsPullSecret) lines.push(`- store your login for that registry in the Secret ${PULL_SECRET}`)
+    steps.push(`create the namespace ${place.namespace} if it is missing, admit privileged Pods there, and try ours`)
+  for (const name of plan.leftPods) steps.push(`delete the temporary Pod ${name}, which an earlier run has left`)
+  steps.push(...describeImages(plan, options.importImage))
+  if (options.wantsPullSecret) steps.push(`store your login for the registry in the Secret ${PULL_SECRET}`)
   for (const name of plan.formerWebhooks)
-    lines.push(`- delete the former release's ValidatingWebhookConfiguration ${name}, which would refuse every pool`)
-  if (change) lines.push(...describeChange(change, place.namespace))
-  if (change && ready.length < nodes.length)
-    lines.push("- force the deletion of MetalLB's Pods on nodes that are not ready, if the rollout waits")
-  return lines
+    steps.push(`delete the former release's ValidatingWebhookConfiguration ${name}, which would refuse every pool`)
+  if (change === undefined) return steps
+
+  steps.push(...describeObjects(change, change.difference), ...change.edits)
+  if (options.isVerbose) steps.push(...describeRoles(change.objects))
+  if (!nodes.every(isReady))
+    steps.push("force the deletion of MetalLB's Pods on nodes that are not ready, if the rollout waits")
+  return steps
 }
 
-function describeDelivery({ delivery, pullTestNode }: Plan, importImage: string): string[] {
+function describeImages({ delivery, pullTestNode, change }: Plan, importImage: string): string[] {
   const { method, images, importNodes } = delivery
-  if (method !== 'import')
-    return [
-      method === 'push'
-        ? `- push the images to ${images.registry}`
-        : `- use the images ${images.tag} of ${images.registry}`,
-      ...(pullTestNode
-        ? [`    and first see that ${pullTestNode} can pull them, by a temporary Pod without privileges`]
-        : []),
-    ]
-  if (importNodes.length === 0) return ['- use the images that the nodes have']
-  return [
-    `- import the images into ${importNodes.map(({ metadata }) => metadata.name).join(', ')}`,
-    `    by a temporary Pod of ${importImage}, with root's access to the node's files and containerd`,
-  ]
+  const former = change?.difference.former?.images
+  const steps: string[] = []
+  if (former && !areSameImages(former, images)) steps.push(`images: ${nameOf(former)} -> ${nameOf(images)}`)
+  if (former === undefined && method === 'pull') steps.push(`use the images ${nameOf(images)}`)
+  if (method === 'push') steps.push(`push the images to ${images.registry}`)
+  if (pullTestNode) steps.push(`see that ${pullTestNode} can pull the images, by a temporary Pod without privileges`)
+  if (importNodes.length > 0)
+    steps.push(
+      `import the images into ${importNodes.map(({ metadata }) => metadata.name).join(', ')}\n` +
+        `    by a temporary Pod of ${importImage}, with root's access to the node's files and containerd`,
+    )
+  return steps
 }
 
-function describeChange({ verb, target, objects, edits }: Change, namespace: string): string[] {
-  const lines = [`- ${verb} ${target} in ${namespace}, with CRDs, a webhook, Roles and`]
-  for (const object of objects as Rendered[]) {
-    if (object.spec?.template) lines.push(lineOf(object, podPrivileges(object.spec.template.spec)))
-    if (object.kind === 'ClusterRole') lines.push(lineOf(object, [permissions(object)]))
+const nameOf = ({ registry, tag }: DeployedImages) => (registry ? `${tag} of ${registry}` : `${tag} (imported)`)
+
+function describeObjects({ verb, objects }: Change, difference: Difference): string[] {
+  const { created, restarted, unfinished, updated, deleted, live } = difference
+  const steps: string[] = []
+  const addStep = (action: string, some: readonly KubeObject[]) => {
+    if (some.length > 0) steps.push(`${action} ${shortList(some.map(titleOf))}`)
   }
-  return [...lines, ...edits.map(edit => `- ${edit}`)]
+  for (const workload of created.filter(isWorkload)) {
+    const privileges = newPodPrivileges(workload, [])
+    steps.push(`start ${titleOf(workload)}${privileges.length > 0 ? `: ${privileges.join(', ')}` : ''}`)
+  }
+  if (restarted.length > 0) steps.push(`restart the Pods of ${restarted.map(titleOf).join(', ')}`)
+  for (const workload of restarted) {
+    const privileges = newPodPrivileges(workload, live)
+    if (privileges.length > 0) steps.push(`give ${titleOf(workload)} new privileges: ${privileges.join(', ')}`)
+  }
+  const writes = newClusterWrites(objects, live)
+  if (writes.length > 0) steps.push(`let MetalLB write in the whole cluster: ${writes.join(', ')}`)
+  addStep('finish the rollout of', unfinished)
+  // An installation and a switch write all objects.
+  if (verb === 'upgrade') addStep('apply', [...updated, ...created.filter(object => !isWorkload(object))])
+  addStep('delete', [...deleted.filter(isWorkload), ...deleted.filter(object => !isWorkload(object))])
+  return steps
 }
 
-function lineOf({ kind, metadata }: Rendered, details: readonly string[]): string {
-  return `    ${kind} ${metadata.name}${details.length > 0 ? `: ${details.join(', ')}` : ''}`
-}
-
-function podPrivileges({ hostNetwork, containers }: PodSpec): string[] {
-  const capabilities = containers.flatMap(({ securityContext }) => securityContext?.capabilities?.add ?? [])
-  return [...(hostNetwork ? ['host network'] : []), ...new Set(capabilities)]
-}
-
-function permissions({ rules = [] }: Rendered): string {
-  const writing = rules.filter(({ verbs }) => verbs.some(verb => !READ_VERBS.includes(verb)))
-  const written = new Set(writing.flatMap(({ resources = [] }) => resources))
-  return written.size === 0 ? 'only reads' : `writes ${[...written].join(', ')}`
+function describeRoles(objects: readonly KubeObject[]): string[] {
+  return objects
+    .filter(({ kind }) => kind === 'ClusterRole' || kind === 'Role')
+    .map(role => {
+      const written = writtenResources(role)
+      return `${titleOf(role)} ${written.length === 0 ? 'only reads' : `writes ${written.join(', ')}`}`
+    })
 }

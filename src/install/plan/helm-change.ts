@@ -4,13 +4,29 @@ import { type CommandLines, linesFor } from '../command-lines.ts'
 import { type Finding, warning } from '../finding.ts'
 import { imageArgs, pullSecretArgs } from '../images.ts'
 import type { Request } from '../request.ts'
-import { type Defaults, defaultSettings, noLayer2Settings, type Setting, setArgs, type Values } from '../values.ts'
+import {
+  type Defaults,
+  defaultSettings,
+  noLayer2Settings,
+  type Setting,
+  setArgs,
+  type Values,
+  withSettings,
+} from '../values.ts'
 import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { entriesOf, previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
+import { checkEdits } from './difference/objects.ts'
 import type { Installed, Observation, Situation } from './observation.ts'
-import { type Availability, availabilityOf, detectionSetting, needsSwitch, type Refusal } from './switch.ts'
+import {
+  type Availability,
+  availabilityOf,
+  detectionSetting,
+  isPartOfSwitch,
+  needsSwitch,
+  type Refusal,
+} from './switch.ts'
 
 export interface HelmProposal {
   readonly way: 'helm'
@@ -44,12 +60,14 @@ export function proposeHelm(situation: Situation, request: Request): HelmProposa
 
 /** The values for this cluster. Without `defaults`, those that the user has not given stay the chart's. */
 export function proposeValues(
-  { state, installedValues, values: given }: Situation,
-  { options }: Request,
+  situation: Situation,
+  request: Request,
   { verb, defaults }: { readonly verb: Verb; readonly defaults: Defaults | undefined },
 ): HelmProposal {
+  const { state, installedValues, values: given } = situation
+  const { options } = request
   const values = { highAvailability: defaults?.highAvailability, ...given }
-  const availability = availabilityOf(values, verb === 'take over')
+  const availability = availabilityOf(values, verb === 'take over' || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, values, installedValues)
   const beforeTyped = [
     ...(defaults ? defaultSettings(given, defaults, state.nodes.length) : []),
@@ -67,18 +85,23 @@ export function proposeValues(
 
 export function helmChange({ situation, trial }: Observation, request: Request, proposal: HelmProposal): Change {
   const { state, place, release: installed } = situation
-  const { verb, valueArgs, values, availability, fit } = proposal
+  const { verb, settings, valueArgs, values, availability, fit } = proposal
   const { product } = request
   const { hasAddresses } = request.options
   const { objects } = trial
   const lines = linesFor(request, place)
   const decision = previewConfiguration(situation, product, objects, { consent: values.acceptLoss, hasAddresses })
   const configuration = entriesOf(product, objects).wanted
-  // Helm would keep only ten revisions, and delete the one to which the way back from the switch leads.
-  const historyArgs = installed?.hasWayBack ? ['--history-max=0'] : []
+  const isSwitch = isPartOfSwitch(situation, request)
   return {
     verb,
     target: targetOf(situation),
+    isPartOfSwitch: isSwitch,
+    values: {
+      given: situation.installedValues,
+      effective: installed?.effectiveValues ?? {},
+      wanted: withSettings(situation.values, settings),
+    },
     objects,
     edits: decision.edits.map(formatEdit),
     acceptedLosses: decision.accepted,
@@ -86,17 +109,19 @@ export function helmChange({ situation, trial }: Observation, request: Request, 
       ...checkCluster({ ...state, values, configuration, stored: decision.stored, dataPlane: fit.dataPlane }),
       ...fit.findings,
       ...checkRelease(situation, lines),
+      ...trial.ignoredValues.map(warning),
+      ...checkEdits(trial),
       ...warningsOf(decision).map(warning),
       ...availability.findings,
     ],
-    undo: [lines.of('helm', installed ? rollbackArgs(place.release, installed) : ['uninstall', place.release])],
+    undo: [lines.of('helm', undoArgs(situation, isSwitch))],
     highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'helm',
       argsFor: chart => [
         ...['upgrade', '--install', place.release, chart],
         '--reset-then-reuse-values',
-        ...historyArgs,
+        ...(installed ? flagsFor(installed) : []),
         ...valueArgs,
         ...imageArgs(images),
       ],
@@ -105,15 +130,21 @@ export function helmChange({ situation, trial }: Observation, request: Request, 
   }
 }
 
-/**
- * Until 0.14, upstream's chart has a placeholder in a CRD's caBundle, which the controller overwrites. Helm 4 stops at
- * that conflict if it applies the release on the server, and otherwise refuses the flag that overrides it.
- */
-function rollbackArgs(release: string, { revision, isAppliedOnServer, hasWayBack }: Installed): string[] {
-  const args = ['rollback', release, String(revision)]
-  if (isAppliedOnServer) args.push('--force-conflicts')
-  if (hasWayBack) args.push('--history-max=0')
-  return args
+function undoArgs({ place, release }: Situation, isSwitch: boolean): string[] {
+  if (release === undefined) return ['uninstall', place.release]
+  const revision = isSwitch ? release.revisionBeforeSwitch : release.revision
+  return ['rollback', place.release, String(revision), ...flagsFor(release)]
+}
+
+/** For an upgrade and a rollback of this release. */
+function flagsFor({ isAppliedOnServer, revisionBeforeSwitch }: Installed): string[] {
+  const flags: string[] = []
+  // Helm 4 stops halfway at a field that another program has written: an edit that the plan names, or until upstream's
+  // 0.14 the caBundle of a CRD. It refuses this flag for a release that it does not apply on the server.
+  if (isAppliedOnServer) flags.push('--force-conflicts')
+  // Helm would keep only ten revisions, and delete the one to which the way back from the switch leads.
+  if (revisionBeforeSwitch !== undefined) flags.push('--history-max=0')
+  return flags
 }
 
 function* checkRelease({ place, release }: Situation, lines: CommandLines): Iterable<Finding> {

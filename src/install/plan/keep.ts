@@ -31,7 +31,9 @@ const PLACEMENT = [
 const PROBES = ['livenessProbe', 'readinessProbe', 'startupProbe'] as const
 const PROBE_TIMES = ['initialDelaySeconds', 'periodSeconds', 'timeoutSeconds', 'failureThreshold']
 
-export function keepPlacement({ spec }: Workload, { spec: live }: Workload): void {
+export function keepPlacement({ kind, spec }: Workload, { spec: live }: Workload): void {
+  // Upstream's DaemonSets have both, so their absence is the user's setting too.
+  if (kind === 'DaemonSet') Object.assign(spec.template.spec, { tolerations: undefined, nodeSelector: undefined })
   const fields = Object.entries(live.template.spec).filter(([field]) => PLACEMENT.includes(field))
   Object.assign(spec.template.spec, Object.fromEntries(fields))
 }

@@ -1,10 +1,11 @@
 /** Recognizes the programs that own an installation, and would undo a change of this command. */
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import { type Finding, failure } from '../finding.ts'
 import { ofType } from '../objects.ts'
 import type { Product } from '../request.ts'
 import type { Running } from '../running.ts'
 import { obstacleIn } from './manifests.ts'
-import type { Installed, Manager, Tool } from './observation.ts'
+import type { Installed, Manager, Situation, Tool } from './observation.ts'
 
 const managedBy = (name: string, tool?: Tool, object?: KubeObject): Manager => ({
   reason: `${name} manages MetalLB`,
@@ -86,6 +87,12 @@ export function managerOf(running: Running, others: readonly KubeObject[]): Mana
   // kpt and Config Sync keep such inventories too.
   if (inventory) return managedBy(`the owner of the inventory ${inventory}`)
   return managerOfRelease(running, others)
+}
+
+/** The marks of a tool outlast it. A run that gets here in spite of them was told to skip this check. */
+export function* checkManager({ running, manager, state }: Situation): Iterable<Finding> {
+  const marked = running && !manager ? managerOf(running, state.others) : undefined
+  if (marked) yield failure('manager', `the labels say that ${marked.reason}, which would undo this run`)
 }
 
 /** Argo CD tracks an object by an annotation or a label. An Application of another namespace is NAMESPACE_NAME. */

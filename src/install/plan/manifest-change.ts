@@ -10,20 +10,22 @@ import { type DeployedImages, PULL_SECRET } from '../images.ts'
 import { kubectlNameOf, ofType, titleOf } from '../objects.ts'
 import type { Request } from '../request.ts'
 import { isComponent, isWorkload, podOf, type Running } from '../running.ts'
-import { type Values, withSettings } from '../values.ts'
+import { type Setting, type Values, withSettings } from '../values.ts'
 import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
+import type { ValueVersions } from './difference/values.ts'
 import { isOwn, manifestsFor, outdatedObjects } from './manifests.ts'
 import type { ClusterState, Observation, Situation } from './observation.ts'
 import { shortagesOf } from './room.ts'
-import { lostSettings } from './settings.ts'
+import { lostSettings, restoredVariables } from './settings.ts'
 import {
   type Availability,
   availabilityOf,
   DETECTION_FLAG,
   detectionSetting,
+  isPartOfSwitch,
   needsSwitch,
   type Refusal,
 } from './switch.ts'
@@ -36,6 +38,8 @@ export interface ManifestProposal {
   readonly outdated: readonly KubeObject[]
   /** The values, with the settings of the running Pods. */
   readonly values: Values
+  /** Those that the manifests are made with. */
+  readonly appliedValues: Values
   readonly availability: Availability
   readonly fit: Fit
   readonly findings: readonly Finding[]
@@ -60,17 +64,18 @@ export function proposeManifests(situation: Situation, request: Request, images:
 /** Our manifests for this cluster, with the settings of its Pods. */
 export function proposeObjects(
   situation: Situation,
-  { product, options }: Request,
+  request: Request,
   images: DeployedImages,
   isSwitch: boolean,
 ): ManifestProposal | Refusal {
   const { state, installedValues, values: given } = situation
+  const { product, options } = request
   const running = situation.running!
   const [unsupported] = unsupportedPaths(given)
   if (unsupported) return refuseValue(unsupported)
 
   const effective = withSettingsOfPods(given, running)
-  const availability = availabilityOf(effective, isSwitch)
+  const availability = availabilityOf(effective, isSwitch || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, effective, installedValues)
   const detection = availability.detection ? [detectionSetting(availability.detection)] : []
   const values = withSettings(given, [...detection, ...turnOffSettings(fit)])
@@ -89,6 +94,7 @@ export function proposeObjects(
     objectsWith: images => manifestsWith(images, withoutPriority),
     outdated: outdatedObjects(product, installedValues, values),
     values: effective,
+    appliedValues: values,
     availability,
     fit,
     findings,
@@ -121,6 +127,8 @@ export function manifestChange(observation: Observation, request: Request, propo
   return {
     verb,
     target: `the manifests of ${situation.running!.bgpMode} mode`,
+    isPartOfSwitch: isPartOfSwitch(situation, request),
+    values: versionsOf(situation, proposal.appliedValues),
     objects,
     edits: outdated.map(object => `delete ${titleOf(object)}`),
     acceptedLosses: decision.accepted,
@@ -134,11 +142,12 @@ export function manifestChange(observation: Observation, request: Request, propo
       }),
       ...proposal.findings,
       ...lostSettings(observation, isSwitch),
+      ...restoredVariables(observation),
       ...fit.findings,
       ...warningsOf(decision).map(warning),
       ...availability.findings,
     ],
-    undo: isSwitch ? undoSwitch(observation, request) : undoUpgrade(observation, request),
+    undo: isPartOfSwitch(situation, request) ? undoSwitch(observation, request) : undoUpgrade(observation, request),
     highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'kubectl',
@@ -146,6 +155,21 @@ export function manifestChange(observation: Observation, request: Request, propo
       objects: proposal.objectsWith(images),
     }),
   }
+}
+
+/** Flags have no record but the Pods, and `acceptLoss` has none at all. */
+function versionsOf({ running, installedValues }: Situation, { acceptLoss: _, ...wanted }: Values): ValueVersions {
+  const presentFlags = (['controller', 'speaker'] as const).flatMap(component => {
+    const pod = podOf(running!.workloads.find(workload => isComponent(workload, component))!)
+    return Object.entries(wanted[component]?.flags ?? {}).flatMap(([name, value]): Setting[] => {
+      const text = settingOf(pod, name)
+      // A flag is text, and a value may be a number.
+      const present = text === String(value) ? (value as Setting[1]) : text
+      return present === undefined ? [] : [[`${component}.flags.${name}`, present]]
+    })
+  })
+  const given = withSettings(installedValues, presentFlags)
+  return { given, effective: { highAvailability: false, ...given }, wanted }
 }
 
 function unsupportedPaths(values: object, prefix = ''): string[] {

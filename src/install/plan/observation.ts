@@ -67,12 +67,18 @@ export interface Installed {
   readonly revision: number
   /** The values that an upgrade would reuse. */
   readonly values: Values
+  /** The same, over the defaults of its chart. */
+  readonly effectiveValues: Values
+  /** As Helm has applied them. */
+  readonly objects: readonly KubeObject[]
+  /** A later upgrade has failed, perhaps only in its Job. */
+  readonly hasFailed: boolean
   /** Those of this command's last run. Undefined if the release is not its own. */
   readonly images: DeployedImages | undefined
   /** The revision with the values of that run, if a later `helm upgrade` has dropped them. */
   readonly droppedRevision?: number
-  /** Whether the history begins before the first run of this command, and so has the way back from a switch. */
-  readonly hasWayBack: boolean
+  /** The last one that this command has not made. The way back from a switch leads there. */
+  readonly revisionBeforeSwitch: number | undefined
   readonly isAppliedOnServer: boolean
   /** Our chart would then ignore the values, and Helm would delete the parent's other objects. */
   readonly isSubchart: boolean
@@ -85,12 +91,18 @@ export const hasValuesOfRelease = ({ release }: Pick<Situation, 'release'>): boo
 export interface Trial {
   /** The rendered chart, or the manifests as they would be after `kubectl apply`. */
   readonly objects: readonly KubeObject[]
-  /** With manifests: the objects of the same names as they are now. */
+  /** The objects of the same names as they are now. */
   readonly live: readonly KubeObject[]
+  /** What was applied before. What only these have will be removed. */
+  readonly former: readonly KubeObject[]
+  /** The chart's sentences on values that it does not use, such as misspelt ones. */
+  readonly ignoredValues: readonly string[]
   readonly pods: readonly PodTrial[]
   /** Present before a switch, and before advice for one. */
   readonly validation?: Validation
   readonly registryNeedsLogin?: boolean
+  /** Why `metallbctl status` cannot read the cluster. */
+  readonly statusFailure?: string
   /** Why there are no objects for the lines for Git. */
   readonly failure?: Finding
 }
@@ -100,11 +112,11 @@ export interface PodTrial {
   /** What would create the Pod, such as `DaemonSet speaker`. */
   readonly owner: string
   readonly sent: Pod
-  /** The Pod after admission, unless there is a refusal. */
+  /** The Pod after admission. There is neither this nor a refusal while the namespace does not exist. */
   readonly admitted?: Pod
   readonly refusal?: string
-  /** The Pod was tried in the namespace `default`, because its own does not exist yet. */
-  readonly isElsewhere?: boolean
+  /** The fields that the trial has left out, if that may be the cause of the refusal. */
+  readonly leftOut?: readonly string[]
 }
 
 /** The result of `metallbctl validate --live`. */

@@ -1,17 +1,22 @@
 /** Decides what to do, and says why. It is a pure function of what was read. */
 import { explainLoss, InvalidValues, LossRefused } from '../../control/configure/index.ts'
-import { error, type Finding, warning } from '../finding.ts'
+import { error, type Finding, warning, withSkipped } from '../finding.ts'
 import type { Node } from '../objects.ts'
 import type { Request } from '../request.ts'
-import type { Place } from '../running.ts'
+import { hasOurPods, type Place } from '../running.ts'
+import { IMPORT_APP } from '../temporary-pods.ts'
 import { checkPods } from './admission.ts'
 import type { Change } from './change.ts'
-import { checkCpuLimits, checkNodes, checkProbes, checkRollout } from './checks.ts'
+import { checkCpuLimits, checkNodes, checkProbes, checkRollout, checkStatus } from './checks.ts'
 import { storedLosses } from './configuration.ts'
 import { checkRegistry, type Delivery, pullTestNodeFor } from './delivery.ts'
+import { type Difference, differenceOf, isEmpty } from './difference/difference.ts'
+import { checkDowngrade, runningVersion } from './difference/version.ts'
 import type { GitProposal } from './git/proposal.ts'
 import { textForGit } from './git/text.ts'
 import { type HelmProposal, helmChange } from './helm-change.ts'
+import { checkHostPorts } from './host-ports.ts'
+import { checkManager } from './managers.ts'
 import { type ManifestProposal, manifestChange } from './manifest-change.ts'
 import type { Observation } from './observation.ts'
 import { propose } from './proposal.ts'
@@ -28,8 +33,13 @@ export interface Plan {
   readonly pullTestNode: string | undefined
   /** The webhook configurations of a former release, which are deleted. */
   readonly formerWebhooks: readonly string[]
+  /** The names of the temporary Pods that an earlier run has left. */
+  readonly leftPods: readonly string[]
   /** Undefined with --images-only. */
-  readonly change: Change | undefined
+  readonly change: (Change & { readonly difference: Difference }) | undefined
+  /** False if values, images and objects are as wanted. */
+  readonly hasWork: boolean
+  readonly canReadStatus: boolean
 }
 
 export function makePlan(observation: Observation, request: Request): Plan | Refusal {
@@ -93,29 +103,57 @@ function findingsForGit(observation: Observation, request: Request, proposal: Gi
 
 function planOf(observation: Observation, request: Request, delivery: Delivery, change: Change | undefined): Plan {
   const { situation, trial } = observation
-  const { state, place, running } = situation
-  const objects = change?.objects ?? []
-  const onlyUsesRegistry = change === undefined && delivery.method !== 'import' && !request.options.wantsPullSecret
+  const { state, place, running, release } = situation
+  const { wantsPullSecret, skippedChecks } = request.options
+  const onlyUsesRegistry = change === undefined && delivery.method !== 'import' && !wantsPullSecret
   const needsNamespace = running === undefined && !onlyUsesRegistry
+  const formerWebhooks = change ? situation.formerWebhooks : []
+  const leftPods = state.pods
+    .filter(({ metadata }) => metadata.namespace === place.namespace && metadata.labels?.app === IMPORT_APP)
+    .map(({ metadata }) => metadata.name)
+  const compared = change && { ...change, difference: differenceOf(observation, change) }
+  const isAsWanted = compared?.verb === 'upgrade' && isEmpty(compared.difference) && !release?.hasFailed
+  const otherSteps = [delivery.importNodes, formerWebhooks, leftPods, change?.edits ?? []].flat()
   return {
     place,
     nodes: state.nodes,
-    findings: [
-      ...checkNodes(state.nodes, delivery.images.registry),
-      ...checkPods(trial.pods, { isNamespacePrepared: !needsNamespace }),
-      ...checkRoom(observation),
-      ...checkRollout(objects, state.nodes),
-      ...checkCpuLimits(objects),
-      ...checkProbes(objects, state.workloads),
-      ...(change?.findings ?? []),
-      ...(change?.verb === 'take over' ? checkUnusedFrr(situation) : []),
-      ...checkRegistry(observation, delivery, request),
-      ...(trial.validation ? [checkValidation(trial.validation)] : []),
-    ],
+    findings: withSkipped(skippedChecks, findingsOf(observation, request, { delivery, needsNamespace }, change)),
     delivery,
     needsNamespace,
     pullTestNode: change && pullTestNodeFor(situation, delivery),
-    formerWebhooks: change ? situation.formerWebhooks : [],
-    change,
+    formerWebhooks,
+    leftPods,
+    change: compared,
+    hasWork: !isAsWanted || otherSteps.length > 0 || wantsPullSecret,
+    canReadStatus: trial.statusFailure === undefined,
   }
+}
+
+function findingsOf(
+  observation: Observation,
+  request: Request,
+  { delivery, needsNamespace }: Pick<Plan, 'delivery' | 'needsNamespace'>,
+  change: Change | undefined,
+): Finding[] {
+  const { situation, trial } = observation
+  const { state, running } = situation
+  const objects = change?.objects ?? []
+  // Upstream's versions say nothing about ours.
+  const replacesOurs = running && change && (change.verb === 'upgrade' || hasOurPods(running))
+  return [
+    ...(replacesOurs ? checkDowngrade(runningVersion(running), request.product.version) : []),
+    ...(change ? checkManager(situation) : []),
+    ...checkStatus(trial.statusFailure),
+    ...checkNodes(state.nodes, delivery.images.registry),
+    ...checkPods(trial.pods, { isNamespacePrepared: !needsNamespace }),
+    ...checkRoom(observation),
+    ...checkHostPorts(observation),
+    ...checkRollout(objects, state.nodes),
+    ...checkCpuLimits(objects),
+    ...checkProbes(objects, state.workloads),
+    ...(change?.findings ?? []),
+    ...(change?.verb === 'take over' ? checkUnusedFrr(situation) : []),
+    ...checkRegistry(observation, delivery, request),
+    ...(trial.validation ? [checkValidation(trial.validation)] : []),
+  ]
 }

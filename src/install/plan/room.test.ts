@@ -7,7 +7,10 @@ import { shortagesOf } from './room.ts'
 const requesting = (cpu: string, more = {}) => ({ name: 'main', image: '', resources: { requests: { cpu } }, ...more })
 
 function node(name: string, spec = {}): Node {
-  const status = { allocatable: { cpu: '1', memory: '1Gi' }, conditions: [{ type: 'Ready', status: 'True' }] }
+  const status = {
+    allocatable: { cpu: '1', memory: '1Gi', pods: '3' },
+    conditions: [{ type: 'Ready', status: 'True' }],
+  }
   return { metadata: { name }, spec, status } as unknown as Node
 }
 
@@ -56,6 +59,30 @@ const CASES: Record<string, [Node[], Pod[], Workload[], RegExp]> = {
     [pod('a', '500m', 'web', { initContainers: [requesting('490m', { restartPolicy: 'Always' })] })],
     [speakers('25m')],
     /a has 10m/,
+  ],
+  'a sidecar beside a later init container': [
+    TWO,
+    [pod('a', '1m', 'web', { initContainers: [requesting('490m', { restartPolicy: 'Always' }), requesting('500m')] })],
+    [speakers('25m')],
+    /a has 10m/,
+  ],
+  'a sidecar after an init container': [
+    TWO,
+    [pod('a', '1m', 'web', { initContainers: [requesting('500m'), requesting('490m', { restartPolicy: 'Always' })] })],
+    [speakers('25m')],
+    /^$/,
+  ],
+  'a node at its limit of Pods': [
+    TWO,
+    [pod('b', '0'), pod('b', '0'), pod('b', '0')],
+    [speakers('0')],
+    /^speaker requests a place for a Pod, and b has no place for a Pod left$/,
+  ],
+  'the place of the old speaker': [
+    TWO,
+    [pod('b', '0'), pod('b', '0'), pod('b', '0', 'speaker')],
+    [speakers('0')],
+    /^$/,
   ],
   'a full node that gets no speaker': [
     [node('a', { taints: [{ key: 'gpu', effect: 'NoSchedule' }] })],

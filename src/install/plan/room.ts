@@ -4,13 +4,15 @@
  */
 import { groupBy } from '../../core/collections/sets.ts'
 import { shortList } from '../../core/text/words.ts'
-import { error, type Finding, warning } from '../finding.ts'
+import { type Finding, failure, warning } from '../finding.ts'
 import {
   amountOf,
   belongsTo,
   type Container,
+  isActive,
   isReady,
   isSameObject,
+  mayRunOn,
   millicoresOf,
   type Node,
   type Pod,
@@ -24,8 +26,14 @@ import { changesPods } from './settings.ts'
 const RESOURCES = {
   cpu: { parse: millicoresOf, format: (millicores: number) => `${millicores}m of CPU` },
   memory: { parse: amountOf, format: (bytes: number) => `${Math.floor(bytes / 2 ** 20)}Mi of memory` },
+  // A node also has a limit on the number of its Pods.
+  pods: { parse: (count: string | number = Infinity) => Number(count), format: describePlaces },
 }
 type Resource = keyof typeof RESOURCES
+
+function describePlaces(count: number): string {
+  return count === 0 ? 'no place for a Pod' : 'a place for a Pod'
+}
 
 /** A workload, and the Pod that it would create. */
 export interface Demand {
@@ -35,6 +43,7 @@ export interface Demand {
 
 export interface Shortage {
   readonly workload: Workload
+  readonly resource: Resource
   /** Such as `requests 25m of CPU, and node1 has 10m of CPU left`. */
   readonly reason: string
 }
@@ -44,13 +53,16 @@ export function checkRoom({ situation, trial }: Observation): Finding[] {
     workload,
     pod: trial.pods.find(({ owner }) => owner === titleOf(workload))?.admitted ?? podOf(workload),
   }))
+  const shortages = shortagesOf(situation.state, demands).map(({ workload, resource, reason }) => {
+    const remedy =
+      resource === 'pods' ? "Remove a Pod, or raise the kubelet's maxPods" : 'Make room, or lower its request'
+    return `${titleOf(workload)} ${reason}, so it would evict other Pods or stay Pending. ${remedy}`
+  })
   // This value asks for the requests on a full node.
-  const severity = situation.values.speaker?.prioritize === true ? warning : error
-  const shortages = shortagesOf(situation.state, demands).map(
-    ({ workload, reason }) =>
-      `${titleOf(workload)} ${reason}, so it would evict other Pods or stay Pending. Make room, or lower its request`,
+  const isWanted = situation.values.speaker?.prioritize === true
+  return (shortages.length > 0 ? shortages : shortagesInUpdate(situation, demands)).map(message =>
+    isWanted ? warning(message) : failure('room', message),
   )
-  return (shortages.length > 0 ? shortages : shortagesInUpdate(situation, demands)).map(severity)
 }
 
 /**
@@ -59,25 +71,27 @@ export function checkRoom({ situation, trial }: Observation): Finding[] {
  */
 function shortagesInUpdate({ state, running, manager }: Situation, demands: readonly Demand[]): string[] {
   if (running === undefined || (running.release === undefined && manager === undefined)) return []
-  const replaced = demands.filter(({ workload, pod }) => {
+  const replaced = demands.filter(({ workload }) => {
     const live = running.workloads.find(one => isSameObject(one, workload))
-    return live && changesPods(live, workload) && requestOf(pod, 'cpu') > 0
+    return live && changesPods(live, workload)
   })
   const controllers = replaced.find(({ workload }) => isComponent(workload, 'controller'))
-  if (controllers === undefined || !replaced.some(({ workload }) => workload.kind === 'DaemonSet')) return []
+  if (controllers === undefined) return []
   const { workload, pod } = controllers
   const oneMore = { ...workload, spec: { ...workload.spec, replicas: (workload.spec.replicas ?? 1) + 1 } }
-  return shortagesOf(state, [{ workload: oneMore, pod }]).map(
-    ({ reason }) =>
-      `an update of both controllers and speakers could evict other Pods: one more controller ${reason}. ` +
-      'Make room for it on one node',
-  )
+  const daemons = replaced.filter(({ workload }) => workload.kind === 'DaemonSet')
+  return shortagesOf(state, [{ workload: oneMore, pod }])
+    .filter(({ resource }) => daemons.some(daemon => requestOf(daemon.pod, resource) > 0))
+    .map(
+      ({ reason }) =>
+        `an update of both controllers and speakers could evict other Pods: one more controller ${reason}. ` +
+        'Make room for it on one node',
+    )
 }
 
 /** Earlier demands get the room first. A Pod that takes no more than the one that it replaces always fits. */
 export function shortagesOf(state: Pick<ClusterState, 'nodes' | 'pods'>, demands: readonly Demand[]): Shortage[] {
-  const active = state.pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
-  const podsByNode = groupBy(active, ({ spec }) => spec?.nodeName)
+  const podsByNode = groupBy(state.pods.filter(isActive), ({ spec }) => spec?.nodeName)
   return (Object.keys(RESOURCES) as Resource[]).flatMap(resource => {
     const rooms = state.nodes
       .filter(isReady)
@@ -101,7 +115,7 @@ function place({ workload, pod }: Demand, all: readonly Room[], resource: Resour
     else room.free -= request
   }
   if (!grows || full.length === 0) return undefined
-  return { workload, reason: `requests ${format(request)}, and ${shortList([...new Set(full)])}` }
+  return { workload, resource, reason: `requests ${format(request)}, and ${shortList([...new Set(full)])}` }
 }
 
 const emptiestOf = (rooms: readonly Room[]) => rooms.reduce((best, room) => (room.free > best.free ? room : best))
@@ -123,20 +137,8 @@ class Room {
     this.free = allocatable - sum(pods.map(pod => requestOf(pod, resource)))
   }
 
-  /** Affinities are not read, so a node may count that gets no Pod. */
   admits(workload: Workload): boolean {
-    if (this.#pods.some(pod => belongsTo(pod, workload))) return true
-    const { nodeSelector = {}, tolerations = [] } = workload.spec.template.spec
-    const { metadata, spec } = this.#node
-    const taints = spec?.taints?.filter(({ effect }) => effect !== 'PreferNoSchedule') ?? []
-    // A DaemonSet tolerates the taints of Kubernetes itself, such as that of a cordon.
-    const isTolerated = (key: string) =>
-      tolerations.some(one => !one.key || one.key === key) ||
-      (workload.kind === 'DaemonSet' && key.startsWith('node.kubernetes.io/'))
-    return (
-      Object.entries(nodeSelector).every(([label, value]) => metadata.labels?.[label] === value) &&
-      taints.every(({ key }) => isTolerated(key))
-    )
+    return this.#pods.some(pod => belongsTo(pod, workload)) || mayRunOn(workload, this.#node)
   }
 
   /** Frees what the workload's present Pods request, and returns those requests. */
@@ -147,17 +149,23 @@ class Room {
   }
 }
 
-/** Init containers run one by one before the others, except for sidecars. A limit alone counts as the request. */
+/**
+ * Init containers run one by one before the others. A sidecar is one that stays, and so also runs beside the later
+ * ones. A limit alone counts as the request.
+ */
 function requestOf({ spec }: Pod, resource: Resource): number {
+  if (resource === 'pods') return 1
   const { parse } = RESOURCES[resource]
   const of = ({ resources }: Container) => parse(resources?.requests?.[resource] ?? resources?.limits?.[resource])
+  let ofSidecars = 0
+  let atStart = 0
   const initContainers: Container[] = spec?.initContainers ?? []
-  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')
-  const lasting = sum([...(spec?.containers ?? []), ...sidecars].map(of))
-  return (
-    Math.max(lasting, ...initContainers.map(of), parse(spec?.resources?.requests?.[resource])) +
-    parse(spec?.overhead?.[resource])
-  )
+  for (const container of initContainers) {
+    atStart = Math.max(atStart, ofSidecars + of(container))
+    if (container.restartPolicy === 'Always') ofSidecars += of(container)
+  }
+  const lasting = ofSidecars + sum((spec?.containers ?? []).map(of))
+  return Math.max(lasting, atStart, parse(spec?.resources?.requests?.[resource])) + parse(spec?.overhead?.[resource])
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)

@@ -6,11 +6,11 @@ import { isFields } from '../../core/collections/fields.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type Finding, warning } from '../finding.ts'
 import { isSameObject, titleOf, type Workload } from '../objects.ts'
+import { isWorkload } from '../running.ts'
 import type { Observation } from './observation.ts'
 
-/** CRDs and Roles belong to the release as a whole, and a Secret is never read. */
-export const hasSettings = ({ kind = '' }: KubeObject): boolean =>
-  !/^(CustomResourceDefinition|Secret)$|Role/.test(kind)
+/** CRDs and Roles belong to the release as a whole, and a Secret's contents are never shown. */
+const hasSettings = ({ kind = '' }: KubeObject): boolean => !/^(CustomResourceDefinition|Secret)$|Role/.test(kind)
 
 const OURS = String.raw`containers\[(controller|speaker|return-path)\]`
 
@@ -62,7 +62,7 @@ export function lostSettings({ situation, trial }: Observation, isSwitch: boolea
   // A tool applies the user's patches too, which this command cannot see.
   const condition = situation.manager ? ', unless your own patches set them' : ''
   const expected = isSwitch ? [...DECIDED_HERE, ...UPSTREAM_VALUES] : DECIDED_HERE
-  return live.flatMap(before => {
+  return live.filter(hasSettings).flatMap(before => {
     const after = result.find(object => isSameObject(object, before))
     if (after === undefined) return []
     const remaining = new Set(settingsOf(after).map(textOf))
@@ -74,6 +74,30 @@ export function lostSettings({ situation, trial }: Observation, isSwitch: boolea
       warning([`${titleOf(before)} loses these settings${condition}:`, ...new Set(lost.map(shownTextOf))].join('\n  ')),
     ]
   })
+}
+
+/** Upstream's manifests have these too, so only the user can have removed them, to turn memberlist off. */
+const MEMBERLIST_VARIABLES = [
+  'METALLB_ML_BIND_ADDR',
+  'METALLB_ML_LABELS',
+  'METALLB_ML_SECRET_KEY_PATH',
+  'METALLB_ML_SECRET_NAME',
+]
+
+export function* restoredVariables({ trial }: Observation): Iterable<Finding> {
+  const variablesOf = ({ spec }: Workload) =>
+    spec.template.spec.containers.flatMap(({ env = [] }) => env.map(({ name }) => name))
+  for (const after of trial.objects.filter(isWorkload)) {
+    const before = trial.live.filter(isWorkload).find(workload => isSameObject(workload, after))
+    const restored = MEMBERLIST_VARIABLES.filter(
+      name => before && variablesOf(after).includes(name) && !variablesOf(before).includes(name),
+    )
+    if (restored.length > 0)
+      yield warning(
+        `${titleOf(after)} gets back the deleted variables ${restored.join(', ')}. ` +
+          "To keep memberlist off, give the speakers' METALLB_ML_BIND_ADDR an empty value instead",
+      )
+  }
 }
 
 /** Whether applying `wanted` gives the Pods a value that they lack now. */

@@ -3,8 +3,9 @@ import { bgpPeers } from '../../api/index.ts'
 import { adviceOnUnusedFrr } from '../../inspect/status/index.ts'
 import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { CommandLines } from '../command-lines.ts'
-import { error, type Finding, note } from '../finding.ts'
+import { type Finding, failure, note } from '../finding.ts'
 import { ofType } from '../objects.ts'
+import type { Request } from '../request.ts'
 import { type Setting, setArgs, type Values } from '../values.ts'
 import type { Situation, Validation } from './observation.ts'
 
@@ -35,9 +36,18 @@ export function availabilityOf(values: Values, isSwitch: boolean): Availability 
 
   const turnOn = ['--set', 'highAvailability=true']
   const findings = [note('the switch does not turn on high availability. The last lines print the command that does')]
-  if (chosen !== undefined) return { findings, laterArgs: turnOn }
+  if (chosen !== undefined && chosen !== SLOW) return { findings, laterArgs: turnOn }
   findings.push(note(`until then a failover takes ${SLOW}, so that short pauses move no address, as with upstream`))
   return { detection: SLOW, findings, laterArgs: [...turnOn, ...detectionArgs(FAST)] }
+}
+
+/** Also true for the run that continues a switch after a failure, which finds the installation to be its own. */
+export function isPartOfSwitch({ manager, release }: Situation, { options }: Request): boolean {
+  return (
+    options.wantsSwitch &&
+    manager === undefined &&
+    (release === undefined || release.revisionBeforeSwitch !== undefined)
+  )
 }
 
 export interface Refusal {
@@ -55,7 +65,7 @@ export function needsSwitch(what: string, lines: CommandLines): Refusal {
 export function checkValidation({ isValid, output }: Validation): Finding {
   return isValid
     ? note(`the configuration in the cluster was checked:\n${output}`)
-    : error(`the configuration in the cluster must be valid before the switch:\n${output}`)
+    : failure('configuration', `the configuration in the cluster must be valid before the switch:\n${output}`)
 }
 
 /** The switch keeps the BGP mode, so that it changes one thing at a time. */

@@ -1,2 +1,2 @@
 export { readCluster } from './read.ts'
-export { tryPods } from './trial.ts'
+export { tryPods } from './trial-pods.ts'

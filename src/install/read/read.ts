@@ -76,7 +76,8 @@ async function readSituation({ programs, images }: Host, request: Request): Prom
     readObjects(cluster, place.namespace),
     cluster.list(validatingWebhookConfigurations),
   ])
-  const marked = running && managerOf(running, others)
+  const ignoresMarks = request.options.skippedChecks.includes('manager')
+  const marked = running && !ignoresMarks ? managerOf(running, others) : undefined
   const release = await readRelease(programs, request, running, marked)
   const manager = running && whyLeftAlone(request.product, running, { marked, release })
   const installedValues = installedValuesOf(running, release, manager)

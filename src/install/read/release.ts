@@ -2,6 +2,7 @@
 import type { Cluster } from '../cluster.ts'
 import type { CommandLines } from '../command-lines.ts'
 import { type DeployedImages, deployedImages } from '../images.ts'
+import { parseManifests } from '../objects.ts'
 import type { Installed } from '../plan/index.ts'
 import type { Values } from '../values.ts'
 
@@ -32,21 +33,37 @@ export async function installedRelease(
     const line = lines.of('helm', remedy)
     throw new Error(`the release is locked (${last.status}). If no other Helm is running, first run: ${line}`)
   }
-  const valuesOf = async (revision: number) => (await query('get', 'values', release, `--revision=${revision}`)) ?? {}
+  const valuesOf = async (revision: number, ...flags: string[]) =>
+    (await query('get', 'values', release, `--revision=${revision}`, ...flags)) ?? {}
   const current = deployed ?? last
-  const found = await releaseAt(current, history, valuesOf, version)
+  const [found, effectiveValues, manifest, metadata, revisionBeforeSwitch] = await Promise.all([
+    releaseAt(current, history, valuesOf, version),
+    valuesOf(current.revision, '--all'),
+    cluster.helm(['get', 'manifest', release, `--revision=${current.revision}`]),
+    query('get', 'metadata', release),
+    lastForeignRevision(history, valuesOf),
+  ])
   return {
     ...found,
     revision: current.revision,
-    hasWayBack: imagesOfOwnRun(await valuesOf(history[0]!.revision)) === undefined,
-    isAppliedOnServer: (await query('get', 'metadata', release)).applyMethod === 'ssa',
-    isSubchart: found.images === undefined && (await isSubchart(cluster)),
+    effectiveValues,
+    objects: parseManifests(manifest),
+    hasFailed: last.status !== 'deployed',
+    revisionBeforeSwitch,
+    isAppliedOnServer: metadata.applyMethod === 'ssa',
+    isSubchart: found.images === undefined && isSubchart(manifest),
   }
 }
 
-export async function isSubchart(cluster: Pick<Cluster, 'helm' | 'release'>): Promise<boolean> {
-  const manifest = await cluster.helm(['get', 'manifest', cluster.release])
-  return /^# Source: [^/]+\/charts\/(?!crds\/|frr-k8s\/)/m.test(manifest)
+export const isSubchart = (manifest: string): boolean =>
+  /^# Source: [^/]+\/charts\/(?!crds\/|frr-k8s\/)/m.test(manifest)
+
+/** Undefined if this command has installed the release. A rollback to a failed revision would not work. */
+async function lastForeignRevision(history: readonly Revision[], valuesOf: (revision: number) => Promise<Values>) {
+  const isForeign = async ({ revision }: Revision) => imagesOfOwnRun(await valuesOf(revision)) === undefined
+  if (!(await isForeign(history[0]!))) return undefined
+  for (const one of history.toReversed()) if (one.status !== 'failed' && (await isForeign(one))) return one.revision
+  return history[0]!.revision
 }
 
 /** The release stays this command's own until the user gives it other images, or a chart of another origin. */

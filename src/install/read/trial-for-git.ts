@@ -20,8 +20,8 @@ export async function tryForGit(
     if (change.way === 'manifests') return await tryReplacing(host, situation, change.objectsWith(images))
     await host.programs.requireHelm()
     hasPrograms = true
-    const objects = await renderChart(host, situation, change.valueArgs, images)
-    return { objects: knowsEntries(situation) ? objects : objects.filter(({ kind }) => kind !== 'Job') }
+    const { objects, ignoredValues } = await renderChart(host, situation, change.valueArgs, images)
+    return { ignoredValues, objects: knowsEntries(situation) ? objects : objects.filter(({ kind }) => kind !== 'Job') }
   } catch (cause) {
     if (cause instanceof Interrupted) throw cause
     const { message } = cause as Error

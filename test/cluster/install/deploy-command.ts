@@ -1,11 +1,13 @@
 /** Runs `npm run deploy` on a cluster whose nodes have none of our images. */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { TestContext } from 'node:test'
 import { IMPORT_IMAGE } from '../../../src/install/index.ts'
 import { type Output, run } from '../../../src/lab/index.ts'
-import { globalObjects, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
+import { dir, globalObjects, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
 import { commandsOf } from '../../framework/kubernetes/installation.ts'
 import { type Machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
@@ -34,6 +36,20 @@ export async function mustDeploy(t: TestContext, ...args: string[]): Promise<str
   assert.equal(code, 0, stdout + stderr)
   t.diagnostic(`${stdout}The command took ${Date.now() - start} ms.`)
   return stdout
+}
+
+/** The settings that Kubernetes recommends for kubectl. */
+const KUBERC = `apiVersion: kubectl.config.k8s.io/v1beta1
+kind: Preference
+defaults:
+  - { command: apply, options: [{ name: server-side, default: 'true' }] }
+  - { command: delete, options: [{ name: interactive, default: 'true' }] }
+`
+
+export async function withKuberc<T>(work: () => Promise<T>): Promise<T> {
+  process.env.KUBERC = join(dir, 'kuberc')
+  writeFileSync(process.env.KUBERC, KUBERC)
+  return work().finally(() => delete process.env.KUBERC)
 }
 
 /** The indented lines below the line that begins with this title. */

@@ -105,8 +105,9 @@ describe('npm run deploy', () => {
   test('the installer, and the commands that it has printed, show what the guides show', async t => {
     t.after(() => shell('kubectl delete deployment web --cascade=foreground'))
     assertPageShows('docs/guide/install.md', 'npm run deploy -- --addresses 192.168.1.240-250', installed)
-    assertPageShows(FIRST_STEPS, 'metallbctl status', await shell(`${commandsAfter('To check it', installed)} --wait`))
-    const tested = await shell(`${commandsAfter('To test the failover', installed)} --yes 2>&1`)
+    const [status, failoverTest] = commandsAfter('To check it', installed).trim().split('\n')
+    assertPageShows(FIRST_STEPS, 'metallbctl status', await shell(`${status} --wait`))
+    const tested = await shell(`${failoverTest} --yes 2>&1`)
     assertPageShows(FIRST_STEPS, 'metallbctl test', tested)
   })
 

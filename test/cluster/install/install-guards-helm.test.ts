@@ -5,6 +5,7 @@ import { kubectl, shell } from '../../framework/kubernetes/cluster.ts'
 import { needsUpstream } from '../../framework/upstream-files.ts'
 import { fillNode, isFillerThere, removeFiller } from '../shared/full-node.ts'
 import { commandsAfter, deploy, mustDeploy, prepareNodes } from './deploy-command.ts'
+import { runsOurs } from './deploy-switch/pods.ts'
 import { refusalOf } from './deploy-switch/switch.ts'
 import { GUARDED_ROW } from './deploy-switch/table.ts'
 import { Upstream } from './deploy-switch/upstream.ts'
@@ -25,11 +26,28 @@ describe("upstream's chart", needsUpstream(), () => {
   })
   after(removeFiller)
 
-  test('a request that does not fit stops the switch, and without it nobody is evicted', async t => {
+  test('a request that does not fit stops the switch', async () => {
     const refusal = await refusalOf('--switch', '--set', 'speaker.resources.requests.cpu=50m')
-    assert.match(refusal, /^error: DaemonSet metallb-speaker requests 50m of CPU, and node1 has 10m/m)
-    wayBack = commandsAfter('To undo the switch', await mustDeploy(t, '--switch'))
+    assert.match(refusal, /^error: \[room\] DaemonSet metallb-speaker requests 50m of CPU, and node1 has 10m/m)
+  })
+
+  test('the switch names an edit and resets it, evicts nobody, and a further run knows the way back', async t => {
+    const edit = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--log-level=debug' }]
+    await kubectl('patch', 'daemonset/metallb-speaker', '--type=json', `--patch=${JSON.stringify(edit)}`)
+    await upstream.rolledOut()
+    const output = await mustDeploy(t, '--switch')
+    assert.match(
+      output,
+      /^warning: DaemonSet metallb-speaker loses these edits.*\n {2}\S+args \(set by kubectl-patch\)\n\S/m,
+    )
+    assert.equal(output.match(/loses these edits/g)?.length, 1)
+    await runsOurs(upstream)
     assert.equal(await isFillerThere(), true)
+
+    wayBack = commandsAfter('To undo the switch', output)
+    const resumed = await mustDeploy(t, '--switch')
+    assert.equal(commandsAfter('To undo the switch', resumed), wayBack)
+    assert.equal(commandsAfter('To turn on', resumed), commandsAfter('To turn on', output))
   })
 
   test('a preempted Pod fails the closing check', async () => {

@@ -6,7 +6,7 @@ import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { until } from '../../framework/until.ts'
 import { needsUpstream } from '../../framework/upstream-files.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
-import { commandsAfter, deploy, mustDeploy, prepareNodes } from './deploy-command.ts'
+import { commandsAfter, deploy, mustDeploy, prepareNodes, withKuberc } from './deploy-command.ts'
 import { runsOurs } from './deploy-switch/pods.ts'
 import { refusalOf } from './deploy-switch/switch.ts'
 import { GUARDED_ROW } from './deploy-switch/table.ts'
@@ -101,7 +101,10 @@ describe("upstream's manifests", needsUpstream(), () => {
     for (const flags of [[], ['--dry-run']]) {
       const refusal = await refusalOf('--switch', ...flags)
       t.diagnostic(refusal)
-      assert.match(refusal, /^error: the cluster refuses the Pods of DaemonSet speaker.*known-registries/m)
+      assert.match(
+        refusal,
+        /^error: \[admission\] the cluster refuses the Pods of DaemonSet speaker.*known-registries/m,
+      )
     }
   })
 
@@ -117,13 +120,18 @@ describe("upstream's manifests", needsUpstream(), () => {
     await edit({
       controller: { spec: { containers: [{ name: 'controller', resources: { limits: { memory: '32Mi' } } }] } },
     })
-    assert.match(await refusalOf('--switch'), /^error: Deployment controller has the memory limit 32Mi/m)
+    assert.match(
+      await refusalOf('--switch'),
+      /^error: \[memory-limit\] Deployment controller has the memory limit 32Mi/m,
+    )
   })
 
   test('on a full node it evicts nobody, and keeps or names each setting, also in the next run', async t => {
     await edit({ speaker: SPEAKER_EDITS, controller: CONTROLLER_EDITS })
     await fillNode(10)
-    const output = await mustDeploy(t, '--switch')
+    await kubectl('patch', 'daemonset/speaker', '--patch={"spec":{"template":{"spec":{"tolerations":null}}}}')
+    await upstream.rolledOut()
+    const output = await withKuberc(() => mustDeploy(t, '--switch'))
     assert.match(output, /DaemonSet speaker gets no CPU request .*node1 has 10m/)
     assert.match(output, /^warning: DaemonSet speaker loses these settings:\n {2}terminationGracePeriodSeconds=7\n\S/m)
     assert.equal(await isFillerThere(), true)
@@ -142,6 +150,8 @@ describe("upstream's manifests", needsUpstream(), () => {
       '"runAsUser":1234',
     ])
       assert.ok(specs.includes(setting), setting)
+    assert.doesNotMatch(specs, /node-role.kubernetes.io/, 'the deleted tolerations stay away')
+    assert.match(await mustDeploy(t), /^Nothing to do/m)
     await runsOurs(upstream)
     await isServed()
   })

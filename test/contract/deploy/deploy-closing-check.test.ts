@@ -13,6 +13,9 @@ const BASELINE = {
   accepted: new Set(['default/given-up']),
   failures: new Set(['session spare n1', 'session spare n2', 'speakerNotReady n2']),
   preemptions: new Set(['old 1']),
+  workloads: [
+    { metadata: { name: 'speaker' }, spec: { selector: { matchLabels: { component: 'speaker' } } } },
+  ] as never[],
 }
 
 const problem = (part: string, code: string, about: object, status = 'fail') => ({
@@ -48,10 +51,10 @@ for (const [what, [found, worse, old]] of Object.entries(CASES))
     assert.deepEqual(judge(BASELINE, statusWith(found), ['off']), { worse, old })
   })
 
-const clusterWith = (address: string, statuses: Status[], events: object[] = []) =>
+const clusterWith = (address: string, statuses: Status[]) =>
   ({
     namespace: 'metallb-system',
-    get: async (..._args) => events,
+    get: async (..._args): Promise<object[]> => [],
     status: async () => statuses.shift() ?? statusWith(),
     downNodes: async (): Promise<string[]> => [],
     list: async _type => [withMetadata(service('web', address), { namespace: 'default' })],
@@ -74,14 +77,16 @@ test('a changed address fails it at once', async () => {
 })
 
 test('a Pod that a Pod of MetalLB has preempted during the run fails it', async () => {
-  const checkWith = (uid: string, namespace: string) => {
+  const checkWith = (uid: string, preemptor: string) => {
     const involvedObject = { namespace: 'shop', name: 'database-0' }
-    const event = { metadata: { uid, resourceVersion: '1' }, involvedObject, related: { namespace } }
-    return closingCheck(fakeHost(), clusterWith('192.0.2.1', [], [event]), BASELINE)
+    const event = { metadata: { uid, resourceVersion: '1' }, involvedObject, related: { uid: preemptor } }
+    const pods = ['speaker', 'ingress'].map(component => ({ metadata: { uid: component, labels: { component } } }))
+    const get = async (kind: string) => (kind === 'pods' ? pods : [event]) as never[]
+    return closingCheck(fakeHost(), { ...clusterWith('192.0.2.1', []), get }, BASELINE)
   }
-  await assert.rejects(checkWith('new', 'metallb-system'), /Pod shop\/database-0 was preempted/)
-  assert.deepEqual(await checkWith('old', 'metallb-system'), [])
-  assert.deepEqual(await checkWith('new', 'batch'), [])
+  await assert.rejects(checkWith('new', 'speaker'), /Pod shop\/database-0 was preempted/)
+  assert.deepEqual(await checkWith('old', 'speaker'), [])
+  assert.deepEqual(await checkWith('new', 'ingress'), [])
 })
 
 const ROUTERS = [

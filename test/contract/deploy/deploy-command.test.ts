@@ -17,6 +17,7 @@ import { requireAddresses } from '../../../src/install/carry-out/carry-out.ts'
 import { importImages } from '../../../src/install/carry-out/import.ts'
 import { waitForRollout } from '../../../src/install/carry-out/rollout.ts'
 import { shellLine } from '../../../src/install/command-lines.ts'
+import { CHECKS } from '../../../src/install/finding.ts'
 import { IMAGES, pullSecretArgs } from '../../../src/install/images.ts'
 import type { Node, Workload } from '../../../src/install/objects.ts'
 import { explainForbidden } from '../../../src/install/permissions.ts'
@@ -208,13 +209,20 @@ test('each node gets the images of its architecture, through the named busybox a
   const nodes = [nodesWith({ info: { architecture: 'amd64' } })[0]!, k3s('agent --data-dir /data')[1]!]
   const settings = { tag: '1', installedTag: undefined, importImage: 'mirror/busybox', ctrScript: '' }
   const host = { ...fakeHost(), images: imagesIn(new OciLayout(dir), '1', false) }
-  await importImages(host, { kubectl, downNodes: async () => [] }, nodes, settings)
+  await importImages(host, { kubectl, downNodes: async () => [], namespace: 'metallb-system' }, nodes, settings)
   assert.deepEqual(imports, ['node1 amd64 /var/lib/rancher/k3s', 'node2 arm64 /data'])
 })
 
 test('short forms of addresses are written out', () => {
   const { valueArgs } = parseOptions(['--addresses', '192.0.2.240-250, 192.0.2.7 ,2001:db8::1'], '/')
   assert.equal(valueArgs[1], 'addresses={192.0.2.240-192.0.2.250,192.0.2.7/32,2001:db8::1/128}')
+})
+
+test('--skip-check takes lists and all, and names the checks for a wrong name', () => {
+  const skipped = (list: string) => parseOptions(['--skip-check', list], '/').skippedChecks
+  assert.deepEqual(skipped('room,status'), ['room', 'status'])
+  assert.deepEqual(skipped('all'), CHECKS)
+  assert.throws(() => skipped('rooms'), /--skip-check rooms: .*admission, .*room/)
 })
 
 test('addresses count as typed only on the command line', () => {

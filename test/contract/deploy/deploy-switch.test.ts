@@ -43,11 +43,11 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.match(argsFor('0.16.2', { frrk8s: { external: true } }), /frrk8s.enabled=false$/)
   })
 
-  test('a parent chart is recognized, even if its name is metallb', async () => {
+  test('a parent chart is recognized, even if its name is metallb', () => {
     const manifest = readUpstream('chart-rendered.yaml')
-    assert.equal(await isSubchart({ release: 'lb', helm: async () => manifest }), false)
+    assert.equal(isSubchart(manifest), false)
     const wrapped = manifest.replaceAll('# Source: ', '# Source: metallb/charts/')
-    assert.equal(await isSubchart({ release: 'lb', helm: async () => wrapped }), true)
+    assert.equal(isSubchart(wrapped), true)
   })
 
   test("manifests keep the user's settings, and a later run changes only the images", () => {

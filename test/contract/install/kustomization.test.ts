@@ -14,8 +14,8 @@ import { linesOf } from '../../framework/deploy/helm.ts'
 import { type Manifest, parseManifests } from '../../framework/deploy/manifests.ts'
 import { printedChange } from '../../framework/deploy/printed-change.ts'
 import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
-import { readRecording } from './recorded-cluster.ts'
 import { planFor } from './recorded-run.ts'
+import { readRecording } from './recording.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kustomization-'))
 after(() => rmSync(folder, { recursive: true }))

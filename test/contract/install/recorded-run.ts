@@ -1,20 +1,21 @@
-/** Runs `metallbctl install` on a recorded cluster, as far as its plan. */
+/** Runs `metallbctl install` on a recorded cluster. */
 import { sha256 } from '../../../src/adapters/system/hash.ts'
 import { parseCommand } from '../../../src/apps/cli/command.ts'
 import { INSTALL, optionsOf } from '../../../src/apps/cli/install/flags.ts'
 import { productOf } from '../../../src/apps/cli/install/product.ts'
-import type { ImageSource } from '../../../src/install/index.ts'
+import { type ImageSource, install } from '../../../src/install/index.ts'
 import { makePlan } from '../../../src/install/plan/index.ts'
 import { readCluster } from '../../../src/install/read/index.ts'
 import type { Host, Request } from '../../../src/install/request.ts'
-import type { LocalImages } from '../../../src/ports/index.ts'
+import type { LocalImages, Registries, Terminal } from '../../../src/ports/index.ts'
 import { fakeHost } from '../../../src/testing/install/host.ts'
-import { RecordedCluster, type Recording } from './recorded-cluster.ts'
+import { RecordedCluster } from './recorded-cluster.ts'
+import type { Recording } from './recording.ts'
 
 const ARCHIVE = ' --images ARCHIVE'
 const RELEASE_REGISTRY = 'registry.example.com/lb'
 const product = { ...productOf(), version: '1.2.3', chart: 'CHART' }
-const archive = { tagFor: async _architectures => '1.2.3-deploy.abc' } as LocalImages
+const LOCAL_TAG = '1.2.3-deploy.abc'
 const invocation = {
   metallbctl: 'kubectl metallb',
   install: 'kubectl metallb install',
@@ -22,19 +23,68 @@ const invocation = {
   kubeconfig: undefined,
 }
 
+/** All that the user sees, and between it the question (?) and the commands that change something or wait ($). */
+export async function transcriptOf(recording: Recording): Promise<string> {
+  const lines: string[] = []
+  await install(hostFor(recording, lines), requestFor(recording)).catch(({ message }) =>
+    lines.push(`failed: ${message}`),
+  )
+  return `${lines.join('\n')}\n`
+}
+
 export async function planFor(recording: Recording) {
-  const isLocal = recording.args.endsWith(ARCHIVE)
-  const options = optionsOf(parseCommand(INSTALL, recording.args.replace(ARCHIVE, '').split(' ')), '/')
-  const registry = recording.isOfClone ? undefined : RELEASE_REGISTRY
-  const request: Request = {
+  const request = requestFor(recording)
+  const observation = await readCluster(hostFor(recording, []), request)
+  return { plan: makePlan(JSON.parse(JSON.stringify(observation)), request), observation, request }
+}
+
+function requestFor({ args, isOfClone }: Recording): Request {
+  const isLocal = args.endsWith(ARCHIVE)
+  const words = args
+    .replace(ARCHIVE, '')
+    .split(' ')
+    .filter(word => word !== '')
+  const options = optionsOf(parseCommand(INSTALL, words), '/')
+  const registry = isOfClone ? undefined : RELEASE_REGISTRY
+  return {
     options: isLocal ? { ...options, images: 'ARCHIVE' } : options,
     source: isLocal ? { kind: 'local' } : sourceOf(options.images, registry),
     invocation,
     product: { ...product, registry },
   }
-  const ports = { ...fakeHost(), programs: new RecordedCluster(recording), images: isLocal ? archive : undefined }
-  const observation = await readCluster({ ...ports, hash: sha256 } as Partial<Host> as Host, request)
-  return { plan: makePlan(JSON.parse(JSON.stringify(observation)), request), observation, request }
+}
+
+function hostFor(recording: Recording, lines: string[]): Host {
+  const report = (command: string) => void lines.push(`$ ${command}`)
+  const terminal: Terminal = {
+    print: line => void lines.push(line),
+    step(what, work) {
+      lines.push(`${what} …`)
+      return work()
+    },
+    async confirm(question) {
+      lines.push(`? ${question}`)
+      if (recording.cancels) throw new Error('cancelled')
+    },
+  }
+  const archive: LocalImages = {
+    tagFor: async () => LOCAL_TAG,
+    prepare: async () => LOCAL_TAG,
+    archive: async () => new Uint8Array(),
+    push: async (name, registry, tag) => report(`push ${registry}/${name}:${tag}`),
+  }
+  const registries: Registries = {
+    checkLogin: async () => ({ needsLogin: true }),
+    dockerConfigFor: async () => 'LOGIN',
+  }
+  return {
+    programs: new RecordedCluster(recording, report),
+    images: recording.args.endsWith(ARCHIVE) ? archive : undefined,
+    registries,
+    terminal,
+    clock: fakeHost().clock,
+    hash: sha256,
+  }
 }
 
 function sourceOf(named: string | undefined, ofRelease: string | undefined): ImageSource {

@@ -106,7 +106,7 @@ priorityClassName: {{ . }}
 {{- $hasClass := and $added.class (has (get $pod "priorityClassName") $ourClasses) }}
 {{- $obstacle := "" }}
 {{- if not $hasClass }}
-{{- $obstacle = include "metallb.priority.classObstacle" (list $root $workload.own $pod) }}
+{{- $obstacle = include "metallb.priority.classObstacle" (list $root $workload (last .) $pod) }}
 {{- if $obstacle }}{{ $_ := unset $added "class" }}{{ end }}
 {{- end }}
 {{- if $added.cpu }}
@@ -161,15 +161,23 @@ true
 {{- end }}
 {{- end }}
 
-{{/* (list . $own $runningPodSpec). Only with our class is a Pod with a request sure to get its place on a node that has filled up. */}}
+{{/*
+(list . $workload $room $runningPodSpec). Only with our class is a Pod with a request sure to get its place on a node that has
+filled up. With it, a new DaemonSet would evict a Pod from a node that is at its limit of Pods.
+*/}}
 {{- define "metallb.priority.classObstacle" -}}
 {{- $root := first . }}
-{{- if or (index . 1).priorityClassName (last .).priorityClassName -}}
+{{- $workload := index . 1 }}
+{{- if or $workload.own.priorityClassName (last .).priorityClassName -}}
 they have another priority class
 {{- else if not $root.Values.rbac.create -}}
 Helm may lack the permission to look at the cluster (rbac.create is false)
-{{- else -}}
-{{ include "metallb.priority.policy" (list $root "ResourceQuota") }}
+{{- else if include "metallb.priority.policy" (list $root "ResourceQuota") -}}
+the namespace has a ResourceQuota
+{{- else if eq $workload.kind "DaemonSet" }}
+{{- $room := index . 2 }}
+{{- include "metallb.priority.readRoom" $room }}
+{{- with $room.crowdedNode }}node {{ . }} is at or near its limit of Pods{{ end }}
 {{- end }}
 {{- end }}
 
@@ -190,10 +198,15 @@ the running {{ (index . 1).kind }} has CPU settings of its own
 {{ if (lookup "v1" (last .) (first .).Release.Namespace "").items }}the namespace has a {{ last . }}{{ end }}
 {{- end }}
 
-{{/* (list $workload $room). Returns the obstacle, if there is one. The workloads share $room, so that Pods are listed once. */}}
+{{/* Fills the $room that the workloads share, so that Pods are listed once. */}}
+{{- define "metallb.priority.readRoom" -}}
+{{- if not . }}{{ $_ := merge . (include "metallb.priority.room" . | fromJson) }}{{ end }}
+{{- end }}
+
+{{/* (list $workload $room). Returns the obstacle, if there is one. */}}
 {{- define "metallb.priority.takeRoom" -}}
 {{- $room := last . }}
-{{- if not $room }}{{ $_ := merge $room (include "metallb.priority.room" . | fromJson) }}{{ end }}
+{{- include "metallb.priority.readRoom" $room }}
 {{- $needed := mul (first .).millicores (first .).podsOnNode }}
 {{- if $room.isUnknown -}}
 the cluster is too large to check its nodes for room
@@ -206,13 +219,14 @@ node {{ $room.node }} has no room for it
 
 {{/*
 The fullest `node` and its free `millicores`, as JSON. The sum of all requests of a Pod is never less than what the scheduler
-counts. Helm holds all Pods in memory for it.
+counts. A `crowdedNode` has no place for a speaker, an agent, two controllers and the Job. Helm holds all Pods in memory for this.
 */}}
 {{- define "metallb.priority.room" -}}
 {{- $nodes := (lookup "v1" "Node" "" "").items | default list }}
 {{- $room := dict "isUnknown" (gt (len $nodes) 50) }}
 {{- if not $room.isUnknown }}
 {{- $used := dict }}
+{{- $counts := dict }}
 {{- range $pod := (lookup "v1" "Pod" "" "").items }}
 {{- if and .spec.nodeName (not (has .status.phase (list "Succeeded" "Failed"))) }}
 {{- $sum := include "metallb.millicores" (dig "overhead" "cpu" "0" .spec) | add (get $used .spec.nodeName) }}
@@ -220,9 +234,13 @@ counts. Helm holds all Pods in memory for it.
 {{- $sum = include "metallb.millicores" (dig "resources" "requests" "cpu" "0" .) | add $sum }}
 {{- end }}
 {{- $_ := set $used .spec.nodeName $sum }}
+{{- $_ := set $counts .spec.nodeName (add1 (get $counts .spec.nodeName)) }}
 {{- end }}
 {{- end }}
 {{- range $nodes }}
+{{- if lt (sub (dig "status" "allocatable" "pods" "110" . | replace "k" "000") (get $counts .metadata.name)) 5 }}
+{{- $_ := set $room "crowdedNode" .metadata.name }}
+{{- end }}
 {{- $free := sub (include "metallb.millicores" (dig "status" "allocatable" "cpu" "0" .)) (get $used .metadata.name) }}
 {{- if or (not $room.node) (lt $free $room.millicores) }}
 {{- $_ := set (set $room "node" .metadata.name) "millicores" $free }}

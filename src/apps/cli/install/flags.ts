@@ -1,7 +1,14 @@
 /** The command line of `metallbctl install`, which is also that of `npm run deploy`. */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { IMPORT_IMAGE, isRegistry, type Options, parseRegistry, poolEntryOf } from '../../../install/index.ts'
+import {
+  checksNamed,
+  IMPORT_IMAGE,
+  isRegistry,
+  type Options,
+  parseRegistry,
+  poolEntryOf,
+} from '../../../install/index.ts'
 import { type Description, type Flags, type Given, UsageError } from '../command.ts'
 
 const FLAGS = {
@@ -33,6 +40,13 @@ const FLAGS = {
   'plain-http': { type: 'boolean', help: 'push without TLS, or without verifying the certificate' },
   set: { type: 'string', multiple: true, value: 'NAME=VALUE', help: 'a value for Helm' },
   values: { type: 'string', short: 'f', multiple: true, value: 'FILE', help: 'a file of values for Helm' },
+  'skip-check': {
+    type: 'string',
+    multiple: true,
+    value: 'NAME',
+    help: 'go on although this check fails, or all. An error has its name in brackets',
+  },
+  verbose: { type: 'boolean', help: 'also show the Roles, all notes, the Helm command and the status' },
   'dry-run': { type: 'boolean', help: 'check the cluster and show the plan, but change nothing' },
   yes: { type: 'boolean', help: 'do not ask' },
   kubeconfig: { type: 'string', value: 'FILE', help: 'as for kubectl', isForConnection: true },
@@ -62,7 +76,7 @@ export function optionsOf(given: Given<typeof FLAGS>, folder: string): InstallOp
 
 function readOptions({ values, positionals }: Given<typeof FLAGS>, folder: string): InstallOptions {
   if (positionals.length > 0) throw new Error(`unexpected argument '${positionals[0]}'`)
-  const { addresses = [], set = [], values: files = [] } = values
+  const { addresses = [], set = [], values: files = [], 'skip-check': skipped = [] } = values
   const entries = addresses.flatMap(list => list.split(',')).map(poolEntryOf)
   const valueArgs = [
     ...files.flatMap(file => ['--values', resolve(folder, file)]),
@@ -83,6 +97,8 @@ function readOptions({ values, positionals }: Given<typeof FLAGS>, folder: strin
     registry: values.registry === undefined ? undefined : parseRegistry(values.registry),
     wantsPullSecret: values['pull-secret'] ?? false,
     isPlainHttp: values['plain-http'] ?? false,
+    skippedChecks: skipped.flatMap(list => list.split(',')).flatMap(checksNamed),
+    isVerbose: values.verbose ?? false,
     isDryRun: values['dry-run'] ?? false,
     isConfirmed: values.yes ?? false,
   }

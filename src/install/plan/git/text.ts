@@ -1,13 +1,14 @@
 /** The answer for an installation that this command may not change: what to put into Git, and what that would harm. */
 import { TOLERANT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
 import { linesFor, shellLine } from '../../command-lines.ts'
-import { type Finding, formatFinding, isError } from '../../finding.ts'
+import { type Finding, formatFinding, howToSkip, isError } from '../../finding.ts'
 import { type DeployedImages, IMAGES, NO_REGISTRY, UNKNOWN_REGISTRY, UNKNOWN_TAG } from '../../images.ts'
 import { isSameObject, kubectlNameOf } from '../../objects.ts'
 import type { Request } from '../../request.ts'
 import { hasOurPods } from '../../running.ts'
 import { needsRegistry } from '../checks.ts'
 import { chooseImages } from '../delivery.ts'
+import { managerOf } from '../managers.ts'
 import { misfitOf } from '../manifests.ts'
 import { hasValuesOfRelease, type Observation, type Tool } from '../observation.ts'
 import { changeLines, type Source, sourceOf } from './change-lines.ts'
@@ -35,8 +36,9 @@ export function textForGit(
   const { manager, change, images } = proposal
   const running = observation.situation.running!
   const source = sourceOf(request, images)
+  const isOnlyMarked = manager.tool !== 'parent chart' && managerOf(running, observation.situation.state.others)
   const paragraphs = [
-    [`${manager.reason}, so this command leaves it alone.`],
+    [`${manager.reason}, so this command leaves it alone.`, ...(isOnlyMarked ? [howToSkip('manager')] : [])],
     change ? publishing(request, source) : [],
     findings.map(formatFinding),
     cautions(observation, request, proposal, findings),

@@ -28,7 +28,7 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     output = await mustDeploy(t, '--switch', ...args)
     await upstream.rolledOut()
   })
-  assert.doesNotMatch(output, /loses these settings/)
+  assert.doesNotMatch(output, /loses these|gets back/)
   if (nameOf(upstream.row) === nameOf(SHOWN_SWITCH!)) assertPageShows(GUIDE, 'npm run deploy -- --switch', output)
   await runsOurs(upstream)
   assert.equal(await upstream.workloads('name'), names)
@@ -52,10 +52,10 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
   await servesNewService(upstream)
 }
 
-/** A second run is an upgrade, which needs no `--switch` and changes nothing. */
+/** A second run needs no `--switch`, and changes nothing. */
 export async function runAgain(t: TestContext, upstream: Upstream): Promise<void> {
   const before = await specsOf(upstream)
-  assert.match(await mustDeploy(t), /^- upgrade /m)
+  assert.match(await mustDeploy(t), /^Nothing to do/m)
   assert.equal(await specsOf(upstream), before)
 }
 

@@ -12,4 +12,4 @@ edits:
     - { op: add, path: /spec/template/spec/initContainers, value: [{ name: wait-for-uplink, image: busybox }] }
     - { op: add, path: /spec/template/spec/hostAliases, value: [{ ip: 192.0.2.1, hostnames: [api] }] }
     - { op: add, path: /spec/template/spec/containers/0/livenessProbe, value: { timeoutSeconds: 17 } }
-    - { op: add, path: /spec/template/spec/containers/0/securityContext, value: { capabilities: { add: [SYS_NICE] } } }
+    - { op: add, path: /spec/template/spec/containers/0/securityContext, value: { capabilities: { add: [NET_RAW, SYS_NICE] } } }

@@ -2,6 +2,7 @@
 args: --switch --images ARCHIVE
 parts: [former]
 admission:
+  unless: quay.io
   refusal: >-
     ValidatingAdmissionPolicy 'known-registries' with binding 'known-registries' denied request: images must come from a
     known registry

@@ -1,7 +1,11 @@
 # Our chart, rendered without entries, with only the fields that a plan reads.
 rendered:
   - { kind: Secret, metadata: { name: metallb-helm-configuration }, entries: [] }
+  - { kind: ServiceAccount, metadata: { name: speaker, namespace: metallb-system } }
   - { kind: PriorityClass, metadata: { name: metallb-system-metallb-speaker } }
+  - kind: ClusterRole
+    metadata: { name: speaker }
+    rules: [{ resources: [services], verbs: [list, watch] }, { resources: [events], verbs: [create] }]
   - kind: DaemonSet
     metadata: { name: speaker, namespace: metallb-system, labels: &speaker { app: metallb, component: speaker } }
     spec:
@@ -10,6 +14,12 @@ rendered:
         metadata: { labels: *speaker }
         spec:
           hostNetwork: true
+          tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists }]
           serviceAccountName: speaker
           priorityClassName: metallb-system-metallb-speaker
-          containers: [{ name: speaker, image: speaker, resources: { requests: { cpu: 100m } } }]
+          containers:
+            - name: speaker
+              image: registry.example.com/lb/speaker:1.2.3
+              args: [--log-level=info]
+              ports: [{ name: memberlist-udp, containerPort: 7946, protocol: UDP }]
+              resources: { requests: { cpu: 100m } }

@@ -17,7 +17,11 @@ objects:
       template:
         metadata: { labels: *controller }
         spec:
-          containers: [{ name: controller, image: 'quay.io/metallb/controller:v0.15.2', args: [--port=7472] }]
+          containers:
+            - name: controller
+              image: quay.io/metallb/controller:v0.15.2
+              args: [--port=7472]
+              env: [{ name: METALLB_ML_SECRET_NAME, value: memberlist }]
   - kind: DaemonSet
     metadata: { name: speaker, namespace: metallb-system, labels: &speaker { app: metallb, component: speaker } }
     spec:
@@ -25,7 +29,20 @@ objects:
       template:
         metadata: { labels: *speaker }
         spec:
-          containers: [{ name: speaker, image: 'quay.io/metallb/speaker:v0.15.2', args: [--port=7472] }]
+          hostNetwork: true
+          nodeSelector: { kubernetes.io/os: linux }
+          tolerations:
+            - { effect: NoSchedule, key: node-role.kubernetes.io/master, operator: Exists }
+            - { effect: NoSchedule, key: node-role.kubernetes.io/control-plane, operator: Exists }
+          containers:
+            - name: speaker
+              image: quay.io/metallb/speaker:v0.15.2
+              args: [--port=7472]
+              securityContext: { capabilities: { add: [NET_RAW] } }
+              env:
+                - { name: METALLB_ML_BIND_ADDR, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+                - { name: METALLB_ML_LABELS, value: 'app=metallb,component=speaker' }
+                - { name: METALLB_ML_SECRET_KEY_PATH, value: /etc/ml_secret_key }
   - kind: Pod
     metadata: { name: speaker-1, namespace: metallb-system, labels: *speaker }
     spec: { nodeName: node1, containers: [{ name: speaker, image: 'quay.io/metallb/speaker:v0.15.2' }] }

@@ -3,7 +3,7 @@ objects:
   - kind: Node
     metadata: { name: node1, labels: { kubernetes.io/os: linux } }
     status:
-      allocatable: { cpu: '2', memory: 4Gi }
+      allocatable: { cpu: '2', memory: 4Gi, pods: '110' }
       addresses: [{ type: InternalIP, address: 192.0.2.11 }]
       conditions: [{ type: Ready, status: 'True' }]
       nodeInfo: { architecture: amd64, osImage: Debian, containerRuntimeVersion: 'containerd://2.1.4' }

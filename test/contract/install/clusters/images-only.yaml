@@ -1,0 +1,3 @@
+# Only the images reach the node.
+args: --images-only --images ARCHIVE
+parts: [own-release]
