@@ -79,6 +79,7 @@ const TABLE: readonly Row[] = [
   ['cluster/k3s', 'weekly', 3, 'cluster --cluster k3s'],
   ['cluster/api', 'weekly', 0.4, 'cluster --cluster api'],
   ['cluster/files', 'weekly', 3.5, 'cluster --cluster files'],
+  ['cluster/deploy-plan', 'weekly', 4, 'cluster --cluster deploy-plan'],
   ['cluster/deploy-off', 'weekly', 4.8, 'cluster --cluster deploy-off'],
   ['cluster/oldest', 'weekly', 3.6, 'cluster --cluster oldest'],
   ['cluster/oldest-deploy', 'weekly', 4.3, 'cluster --cluster oldest-deploy'],

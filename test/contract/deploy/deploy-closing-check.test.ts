@@ -82,7 +82,7 @@ test('a Pod that a Pod of MetalLB has preempted during the run fails it', async 
     const event = { metadata: { uid, resourceVersion: '1' }, involvedObject, related: { uid: preemptor } }
     const pods = ['speaker', 'ingress'].map(component => ({ metadata: { uid: component, labels: { component } } }))
     const get = async (kind: string) => (kind === 'pods' ? pods : [event]) as never[]
-    return closingCheck(fakeHost(), { ...clusterWith('192.0.2.1', []), get }, BASELINE)
+    return closingCheck(fakeHost(), Object.assign(clusterWith('192.0.2.1', []), { get }), BASELINE)
   }
   await assert.rejects(checkWith('new', 'speaker'), /Pod shop\/database-0 was preempted/)
   assert.deepEqual(await checkWith('old', 'speaker'), [])
