@@ -77,4 +77,14 @@ export const PARTS: readonly Part[] = [
     sources: sources('src/control/configure/*.ts'),
     tests: tests('src/{control,apps}/configure/*'),
   },
+  {
+    name: 'install',
+    sources: sources('src/install/**/*.ts'),
+    tests: tests('src/install/**/*', 'test/contract/install/command', 'test/contract/deploy/deploy-*'),
+  },
+  {
+    name: 'failover-test',
+    sources: sources('src/inspect/failover-test/**/*.ts'),
+    tests: tests('src/inspect/failover-test/**/*'),
+  },
 ]

@@ -26,8 +26,8 @@ function findingForRefusal({ owner, leftOut }: PodTrial, refusal: string): Findi
   if (lacksPermission(refusal)) return warning(`${unknown}: ${refusal}`)
   if (leftOut)
     return warning(
-      `${unknown}. A trial Pod was refused, but it lacks their ${leftOut.join(' and ')}, ` +
-        `whose object this run has yet to create: ${refusal}`,
+      `${unknown}. A trial Pod was refused, perhaps only because it has no ${leftOut.join(' and no ')} ` +
+        `before this run has created their objects: ${refusal}`,
     )
   // The dry run counts as one more Pod, and the real one takes the place of an old one.
   if (refusal.includes('exceeded quota'))

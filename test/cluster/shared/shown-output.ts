@@ -1,6 +1,7 @@
 /** Keeps the output that the guides show true. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { VERSION } from '../../../tools/manifests/version.ts'
 
 /** The guides show a home network, and a context with the name `lan`. */
 const inGuideNetwork = (text: string) =>
@@ -15,7 +16,7 @@ export function assertPageShows(page: string, command: string, output: string): 
   const [, rest] = readFileSync(page, 'utf8').split(`\`\`\`console cluster\n$ ${command}\n`)
   assert.ok(rest, `${page} does not show the output of ${command}`)
   const excerpts = withoutTimes(rest.slice(0, rest.indexOf('```'))).split(/^…\n/m)
-  let unread = withoutTimes(inGuideNetwork(`\n${output}\n`))
+  let unread = withoutTimes(inGuideNetwork(`\n${output}\n`)).replaceAll(`version ${VERSION}`, 'version VERSION')
   for (const excerpt of excerpts.filter(Boolean)) {
     const start = unread.indexOf(`\n${excerpt}`)
     assert.ok(start >= 0, `${page} shows:\n${excerpt}\nThe command has printed:\n${output}`)

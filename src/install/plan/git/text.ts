@@ -1,7 +1,7 @@
 /** The answer for an installation that this command may not change: what to put into Git, and what that would harm. */
 import { TOLERANT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
 import { linesFor, shellLine } from '../../command-lines.ts'
-import { type Finding, formatFinding, howToSkip, isError } from '../../finding.ts'
+import { type Finding, formatFinding, isError } from '../../finding.ts'
 import { type DeployedImages, IMAGES, NO_REGISTRY, UNKNOWN_REGISTRY, UNKNOWN_TAG } from '../../images.ts'
 import { isSameObject, kubectlNameOf } from '../../objects.ts'
 import type { Request } from '../../request.ts'
@@ -38,7 +38,10 @@ export function textForGit(
   const source = sourceOf(request, images)
   const isOnlyMarked = manager.tool !== 'parent chart' && managerOf(running, observation.situation.state.others)
   const paragraphs = [
-    [`${manager.reason}, so this command leaves it alone.`, ...(isOnlyMarked ? [howToSkip('manager')] : [])],
+    [
+      `${manager.reason}, so this command leaves it alone.`,
+      ...(isOnlyMarked ? ['If that is no longer so, add --skip-check manager'] : []),
+    ],
     change ? publishing(request, source) : [],
     findings.map(formatFinding),
     cautions(observation, request, proposal, findings),
