@@ -38,5 +38,7 @@ export function testsToTry(covering: readonly TimedTest[], all: readonly TimedTe
 }
 
 function foldersBetween(from: string, to: string): number {
+  // The installer is tested as a whole, on recorded clusters.
+  if (from.startsWith('src/install/') && to.startsWith('test/contract/')) return 0
   return relative(dirname(from), dirname(to)).split('/').filter(Boolean).length
 }
