@@ -81,7 +81,7 @@ async function tryPod(cluster: Cluster, owner: string, sent: Pod): Promise<PodTr
   } catch (error) {
     if (error instanceof Interrupted) throw error
     const refusal = (error as Error).message.replace(
-      /^.*?(is forbidden|error when creating "STDIN"): (pods \S+ is forbidden: )?/s,
+      /^.*?(is forbidden|is invalid: |error when creating "STDIN"): (pods \S+ is forbidden: )?/s,
       '',
     )
     return /^namespaces \S+ not found/.test(refusal) ? { owner, sent } : { owner, sent, refusal }

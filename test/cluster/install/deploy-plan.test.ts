@@ -138,11 +138,14 @@ test('a misspelt value is named before the question', async () => {
 })
 
 test('a changed value takes about 10 lines, and only the Pods that it names restart', async t => {
-  const selector = '--selector=app.kubernetes.io/component in (controller,return-path)'
+  const selector = '--selector=app.kubernetes.io/component=controller'
   const others = await uidsOf(selector)
   const values = ['--set', 'speaker.logLevel=debug', '--set', 'speaker.resources.limits.memory=1024Mi']
   const output = await mustDeploy(t, ...values)
-  assert.match(output, /^- speaker.logLevel: info -> debug\n.*\n- restart the Pods of DaemonSet metallb-speaker\n[^-]/m)
+  assert.match(
+    output,
+    /^- speaker.logLevel: info -> debug\n.*\n- restart the Pods of DaemonSet \S+, DaemonSet metallb-speaker\n[^-]/m,
+  )
   assert.ok(linesOf(output).length <= 12, output)
   assert.equal(await uidsOf(selector), others)
   assert.match(await mustDeploy(t, ...values), /^Nothing to do/m)

@@ -12,6 +12,8 @@ interface Privileged extends KubeObject {
 }
 
 const READ_VERBS = ['get', 'list', 'watch']
+/** Creating one only asks the API server a question. */
+const REVIEWS = ['tokenreviews', 'subjectaccessreviews']
 
 /** Those of a workload's Pods that they lack among the `live` objects. */
 export function newPodPrivileges(workload: KubeObject, live: readonly KubeObject[]): string[] {
@@ -38,5 +40,7 @@ export function newClusterWrites(wanted: readonly KubeObject[], live: readonly K
 
 export function writtenResources({ rules }: Privileged): string[] {
   const writing = rules?.filter(({ verbs }) => verbs.some(verb => !READ_VERBS.includes(verb))) ?? []
-  return [...new Set(writing.flatMap(({ resources = [] }) => resources))]
+  const all = [...new Set(writing.flatMap(({ resources = [] }) => resources))]
+  const isStatusOfWritten = (name: string) => all.some(other => name === `${other}/status`)
+  return all.filter(name => !REVIEWS.includes(name) && !isStatusOfWritten(name))
 }
