@@ -1,4 +1,4 @@
-/** `metallbctl install`, from start to end, on each recorded cluster. UPDATE_EXPECTED=true writes the expected files. */
+/** `metallbctl install`, from start to end, on each recorded cluster. UPDATE_EXPECTED=true writes what is expected. */
 import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { basename } from 'node:path'
