@@ -332,3 +332,18 @@ test('delays double from 200 ms to 15 s, half of them random, and are at least R
   assert.equal(readRetryDelayMs(new KubeError('SERVER', '', { retryAfterMs: 9_000 }), 1, full), undefined)
   assert.equal(readRetryDelayMs(new KubeError('FORBIDDEN', ''), 1, full), undefined)
 })
+
+test("only a successful answer sets the server's clock, because an error may come from a proxy", async t => {
+  const clock = new FakeClock()
+  const { api, connection } = await open(t, { clock })
+  const hoursAheadAfter = async (code: number) => {
+    api.once('any', (_request, response) => {
+      response.setHeader('date', new Date(clock.now() + 3_600_000).toUTCString())
+      answer(response, code, {})
+    })
+    await connection.request({ method: 'GET', path: '/version' })
+    return Math.round((connection.serverClock.now() - clock.now()) / 3_600_000)
+  }
+  for (const code of [302, 403, 502]) assert.equal(await hoursAheadAfter(code), 0, `after ${code}`)
+  assert.equal(await hoursAheadAfter(200), 1)
+})
