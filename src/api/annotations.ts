@@ -289,7 +289,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     on: 'Service',
     type: 'condition',
     value: '`True`',
-    help: 'Its message has the addresses that changes of the pools took from the Service, the newest first.',
+    help: 'Its message has the addresses that the Service has lost, the newest first.',
     guide: 'reference/addresses.md#what-the-controller-records',
   },
   {

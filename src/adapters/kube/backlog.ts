@@ -1,5 +1,5 @@
+import { isOlder } from '../../core/kubernetes/resource-version.ts'
 import type { Clock, Timer } from '../../ports/index.ts'
-import { isOlder } from './resource-version.ts'
 
 /**
  * A server sends missed changes as soon as it has accepted a watch, but does not mark their end. And its version also

@@ -35,6 +35,11 @@ export interface InformerOptions<T extends KubeObject = KubeObject> {
    * would be deleted. Managed fields are always removed, because the API keeps those that are not mentioned.
    */
   readonly whole?: boolean
+  /**
+   * Lists again after each interrupted watch, and is behind until then. A server that was restored from a backup
+   * accepts the old version once it has counted past it, and the watch would never report what the restore has undone.
+   */
+  readonly relistsAfterInterruption?: boolean
   /** The first list waits for this, so that more urgent lists are complete sooner. */
   readonly after?: Promise<unknown>
   readonly timing?: Partial<ReflectorTiming>

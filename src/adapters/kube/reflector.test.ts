@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { services } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
+import { isOlder } from '../../core/kubernetes/resource-version.ts'
 import { waitFor } from '../../lab/wait.ts'
 import type { Clock } from '../../ports/index.ts'
 import { answer, type Handler, ScriptedApi, status } from '../../testing/kubernetes/scripted-api.ts'
@@ -13,7 +14,6 @@ import { KubeClient } from './client.ts'
 import { Connection } from './connection.ts'
 import type { InformerOptions, ReflectorTiming } from './informer-options.ts'
 import { Reflector } from './reflector.ts'
-import { isOlder } from './resource-version.ts'
 
 const type = services as ResourceType<KubeObject>
 
@@ -521,6 +521,20 @@ test('a reopened watch that missed nothing is current when it stays quiet', asyn
   reflector.reopen()
   assert.equal(reflector.isBehind, true)
   await waitFor(() => !reflector.isBehind, 'the end of the wait')
+})
+
+test('relistsAfterInterruption notices a restore although the server has counted past the version', async t => {
+  const { api, context, watching } = await open(t)
+  const reflector = new Reflector(context, type, { relistsAfterInterruption: true, timing: { backoffMs: () => 5 } })
+  t.after(() => reflector.stop())
+  reflector.start()
+  await watching()
+  const deletions: boolean[] = []
+  reflector.subscribe(({ kind }) => void (kind === 'deleted' && deletions.push(reflector.isBehind)))
+  api.restore(api.version + 10)
+  api.endWatches()
+  await waitFor(() => deletions.length === 2, 'the deletions')
+  assert.deepEqual([deletions, reflector.isBehind], [[true, true], false])
 })
 
 test('a round trip tells whether the server answers, and leaves the watch open', async t => {

@@ -2,6 +2,7 @@
  * Implements the port Informer with list and watch. It recovers from every failure, as the table in README.md shows.
  */
 import type { KubeObject, ObjectRef, ResourceType } from '../../core/kubernetes/object.ts'
+import { isOlder } from '../../core/kubernetes/resource-version.ts'
 import { type Change, type Informer, isTransient, KubeError, MissingPermission } from '../../ports/index.ts'
 import { unlessAborted } from './abort.ts'
 import { Backlog } from './backlog.ts'
@@ -14,7 +15,6 @@ import {
   reduce,
   TIMING,
 } from './informer-options.ts'
-import { isOlder } from './resource-version.ts'
 import { pause } from './retry.ts'
 import { Selection } from './selection.ts'
 import { type WatchEvent, watch, watchPath } from './watch.ts'
@@ -185,6 +185,10 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#hasEndedInOrder = false
     try {
       if (this.#context.clock.monotonic() >= this.#relistAt) this.#version = undefined
+      if (mayBeRestored && this.#options.relistsAfterInterruption) {
+        this.#version = undefined
+        this.#backlog.begin()
+      }
       if (this.#version !== undefined && mayBeRestored) await this.#probe(this.#version)
       const streams = this.#streamsLists && !this.#polling
       if (this.#version === undefined && streams && (await this.#listAndWatch())) return undefined

@@ -1,7 +1,7 @@
 /** `metallb controller`: assigns addresses to Services of type LoadBalancer. */
 import { LeaderElection } from '../../adapters/kube/index.ts'
 import { CERTIFICATE_ANNOTATION, configMaps, services } from '../../api/index.ts'
-import { ServiceController } from '../../control/controller/services/index.ts'
+import { ServiceController, type ServiceControllerOptions } from '../../control/controller/services/index.ts'
 import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/shared/config/index.ts'
 import type { Task } from '../../ports/index.ts'
@@ -52,7 +52,8 @@ async function compose(platform: Platform<ControllerFlags>): Promise<Composition
 
 function allocationTasks(parts: ControllerParts, clusterUse: ClusterUse): Task[] {
   const leads = (): boolean => leadership.leading
-  const allocation = composeAllocation(parts, clusterUse, leads)
+  const arePoolsBehind = (): boolean => config.arePoolsBehind
+  const allocation = composeAllocation(parts, { clusterUse, leads, arePoolsBehind })
   const features = FEATURES.map(feature => feature({ ...parts, allocation, clusterUse, leads }))
   const config = composeConfig(parts, ({ pools }) => {
     for (const feature of features) feature.setPools?.(pools)
@@ -89,7 +90,10 @@ function composeClusterUse(parts: ControllerParts): ClusterUse {
   })
 }
 
-function composeAllocation(parts: ControllerParts, clusterUse: ClusterUse, leads: () => boolean): ServiceController {
+function composeAllocation(
+  parts: ControllerParts,
+  others: Pick<ServiceControllerOptions, 'clusterUse' | 'leads' | 'arePoolsBehind'>,
+): ServiceController {
   const { flags, log, metrics, informers, further, recorder, namespace, clock } = parts
   return new ServiceController({
     services: informers.of(services, { whole: true }), // whole, because it is written back
@@ -100,12 +104,11 @@ function composeAllocation(parts: ControllerParts, clusterUse: ClusterUse, leads
     clock,
     lbClass: flags['lb-class'],
     active: false,
-    leads,
     conditions: flags['service-conditions'],
     annotations: flags['service-annotations'],
     keepUntilReplaced: flags['keep-until-replaced'],
     ...graceTimes(flags),
-    clusterUse,
+    ...others,
     configMaps: further.of(configMaps, { namespace, dispensable: true }),
   })
 }

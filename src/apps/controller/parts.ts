@@ -55,12 +55,12 @@ function parseOptions({ 'strict-native': strictNative }: ControllerFlags, mode =
   return { strictNative, ...(known ? { mode: known } : {}) }
 }
 
-/** The objects that allocation depends on. */
-export function poolSources({ informers, namespace }: ControllerParts) {
+/** The objects that allocation depends on. Outdated pools and namespaces would take addresses from Services. */
+export function poolSources({ informers, namespace }: Pick<ControllerParts, 'informers' | 'namespace'>) {
   return {
-    pools: informers.of(ipAddressPools, { namespace }),
+    pools: informers.of(ipAddressPools, { namespace, relistsAfterInterruption: true }),
     communities: informers.of(communities, { namespace }),
-    namespaces: informers.of(namespaces),
+    namespaces: informers.of(namespaces, { relistsAfterInterruption: true }),
   }
 }
 

@@ -1,4 +1,5 @@
 /** Tracks resource versions that the cache does not have yet, from our own writes and from lists. */
+import { isOlder } from '../../core/kubernetes/resource-version.ts'
 import type { Clock } from '../../ports/index.ts'
 
 /** If the cache is still behind after this time, the server was restored to an older state. */
@@ -20,7 +21,7 @@ export class AwaitedVersions {
   isStale(key: string, version: string | undefined): boolean {
     const awaited = this.#awaited.get(key)
     if (awaited === undefined) return false
-    if (isOlder(version, awaited.version) && this.#clock.monotonic() < awaited.until) return true
+    if (isOlder(version ?? '', awaited.version) && this.#clock.monotonic() < awaited.until) return true
     this.#awaited.delete(key)
     return false
   }
@@ -32,10 +33,4 @@ export class AwaitedVersions {
   clear(): void {
     this.#awaited.clear()
   }
-}
-
-/** Resource versions are decimal numbers that increase (KEP-5504). Others cannot be compared and count as current. */
-function isOlder(version: string | undefined, than: string): boolean {
-  const decimal = /^[0-9]+$/
-  return version !== undefined && decimal.test(version) && decimal.test(than) && BigInt(version) < BigInt(than)
 }

@@ -38,7 +38,7 @@ const cases: [name: string, before: ServiceChange, after: ServiceChange, address
     'one address of two is impossible',
     PAIR,
     { ...PAIR, ips: ['10.9.0.1', 'fd00::6'] },
-    ['fd00::6', '10.0.0.1'],
+    ['10.0.0.1', 'fd00::6'],
     ['ClearAssignment', 'IPAllocated'],
   ],
   ['the Service gives up a family', PAIR, { ips: PAIR.ips, clusterIPs: ['fd96::10'] }, ['fd00::5'], []],

@@ -5,8 +5,8 @@ import type { Reason } from '../reasons/reason.ts'
 import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, type UsedRange } from './cluster-use.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
-import { withUsedHostParts } from './host-parts.ts'
-import { without } from './ingress.ts'
+import { withHostParts, withUsedHostParts } from './host-parts.ts'
+import { shownIngress, without } from './ingress.ts'
 import { type KnownLease, KnownLeases } from './known-leases.ts'
 import { holdersWithoutLease } from './leases.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
@@ -234,6 +234,19 @@ export class Allocator {
     for (const place of places) for (const { key } of conflictsAt(place, holding, restored).yielding) this.#contest(key)
     if (before !== undefined) this.#forget(before)
     return this.#record({ ...holding, turns, addresses, places, pool: '', confirmed: false, contested: false })
+  }
+
+  /**
+   * Keeps other Services from the free addresses in the status of a Service that was refused them, until its next
+   * `assign` decides.
+   */
+  setAside(service: Service): void {
+    const shown = shownIngress(withHostParts(this, service)).filter(address => address !== undefined)
+    const addresses = shown.filter(address => this.covers(address) && this.holdersOf(address).length === 0)
+    if (addresses.length === 0 || this.#held.has(service.key)) return
+    const places = this.#table.placesOf(addresses)
+    if (places === undefined) return
+    this.#record({ ...holdingOf(service), addresses, places, pool: '', confirmed: true, contested: true })
   }
 
   #contest(key: string): void {

@@ -1,7 +1,8 @@
-import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import { type Address, type Family, formatAddress, sameAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { hasBothFamilies, shownIngress } from './ingress.ts'
+import { formerAddresses, lastAddresses } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { addressesPerFamily, type FamilyRequest, prefersDual } from './request.ts'
 import type { AllocationResult } from './result.ts'
@@ -65,14 +66,25 @@ export class Assignment {
       request instanceof AllocationRefusal || request.families !== 'dual' || hasBothFamilies(held.addresses)
     if (single || this.#service.ipFamilyPolicy === 'SingleStack') return this.#multiply(held)
     const other = this.#allocator.chooseOther(this.#service, held)
-    const pair =
-      other instanceof AllocationRefusal ? other : this.#allocator.assign(this.#service, [...held.addresses, other])
+    if (other instanceof AllocationRefusal) return this.#incomplete(request, held, other)
+    const both = this.#comesFirst(other.family, request) ? [other, ...held.addresses] : [...held.addresses, other]
+    const pair = this.#allocator.assign(this.#service, both)
     if (pair instanceof AllocationRefusal) return this.#incomplete(request, held, pair)
-    const added = quoteAddresses(this.#result.shown(pair.addresses.slice(1))).slice(1, -1)
+    const added = quoteAddresses(this.#result.shown([other])).slice(1, -1)
     this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
     const ip = this.#result.shown(pair.addresses).map(formatAddress)
     this.#result.log('info', { event: 'ipAllocated', ip, msg: 'Additional IP address assigned by controller' })
     return this.#multiply(pair)
+  }
+
+  /**
+   * Whether an added address goes before the held one. Scripts read the first entry of the status, so a replacement
+   * takes the place of the lost address. A family that the Service never had is appended, as upstream does it.
+   */
+  #comesFirst(family: Family, { primary }: FamilyRequest): boolean {
+    const before = [shownIngress(this.#service), lastAddresses(this.#service)].find(hasBothFamilies)
+    if (before !== undefined) return before[0]?.family === family
+    return family === primary && formerAddresses(this.#service).some(address => address.family === family)
   }
 
   /** Chooses and assigns free addresses. */

@@ -1,7 +1,7 @@
 /**
  * The records of a Service's addresses. The last ones are those that it has, or had until it became pending. The former
- * ones are those that changes of the configuration took from it. Tenants can supply both records, so they are
- * preferences and grant nothing.
+ * ones are those that it has lost, whatever the cause. Tenants can supply both records, so they are preferences and
+ * grant nothing.
  */
 import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
@@ -15,17 +15,22 @@ const MAX_RECORDED = 64
 /** So many changes in a row can be undone. */
 const MAX_CHANGES = 4
 
+/** As many of the last addresses as the Service requests now. */
+export function lastAddresses(service: Service): Address[] {
+  return firstOfEachFamily(allLastAddresses(service), addressesPerFamily(service))
+}
+
 /**
  * The addresses in the status count before the record, which controllers of upstream and of 0.1.0 do not update. A
  * record that has them and more is that of a Service that waits to share the others again.
  */
-export function lastAddresses(service: Service): Address[] {
+export function allLastAddresses(service: Service): Address[] {
   if (service.type !== 'LoadBalancer') return []
   const isOurs = recordOf(service, 'pool') !== undefined
   const shown = isOurs ? shownIngress(service).filter(address => address !== undefined) : []
   const recorded = recordedAddresses(service, 'lastIps')
   const hasMore = recorded.length > shown.length && without(shown, recorded).length === 0
-  return firstOfEachFamily(hasMore ? recorded : shown, addressesPerFamily(service))
+  return hasMore ? recorded : shown
 }
 
 /** The newest first. */
@@ -33,9 +38,9 @@ export function formerAddresses(service: Service): Address[] {
   return service.type === 'LoadBalancer' ? recordedAddresses(service, 'formerIps') : []
 }
 
-/** Puts the addresses that were just taken before the older ones, and drops the oldest. */
-export function withTaken(service: Service, taken: readonly Address[], older: readonly Address[]): Address[] {
-  return firstOfEachFamily([...taken, ...without(older, taken)], MAX_CHANGES * addressesPerFamily(service))
+/** Puts the addresses that were just lost before the older ones, and drops the oldest. */
+export function withLost(service: Service, lost: readonly Address[], older: readonly Address[]): Address[] {
+  return firstOfEachFamily([...lost, ...without(older, lost)], MAX_CHANGES * addressesPerFamily(service))
 }
 
 /** A manifest that was copied under another name has the original's record, which does not count. */

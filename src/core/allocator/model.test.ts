@@ -179,7 +179,9 @@ class Simple {
     if (keep.length === 0) keep = this.hold(service, this.choose(service))
     if (keep.length !== 1 || !dual) return keep
     const other = this.first(this.poolOf(keep)!, familyOf(keep[0]!) === 'ipv4' ? 'ipv6' : 'ipv4', service)
-    if (other !== undefined) return [...keep, other]
+    const shown = service.ingress.map(({ text }) => familyOf(text))
+    if (other !== undefined)
+      return shown.length === 2 && shown[0] === familyOf(other) ? [other, ...keep] : [...keep, other]
     if (ipFamilyPolicy !== 'PreferDualStack') this.hold(service, [])
     const chosen = this.choose(service)
     const movesWithBoth = service.ingress.length === 2 && chosen.length === 2

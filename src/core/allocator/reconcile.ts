@@ -91,7 +91,8 @@ class Reconciliation {
     const service = this.#service
     const { keepWithoutPool, noPoolsHint, waitToShare = false } = this.#options
     const missing = keepWithoutPool && missingPool(this.#allocator, this.#stored)
-    if (missing) return this.#waitForPool(`${missing}: the service keeps it ${keepWithoutPool}`)
+    const verb = service.ingress.length > 0 ? 'keeps' : 'waits for'
+    if (missing) return this.#waitForPool(`${missing}: the service ${verb} it ${keepWithoutPool}`)
     this.#result.reasons.push(...graceReasons(this.#allocator, this.#stored))
     const unserved = failedPrecondition(service, this.#allocator.hasPools, this.#result, noPoolsHint)
     if (unserved !== undefined) return this.#clear(unserved.result, unserved.reason)

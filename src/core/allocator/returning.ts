@@ -1,12 +1,10 @@
 /** Which addresses a Service remembers, and whether it gets them again. */
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import { recordOf } from '../kubernetes/service-records.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
-import { admits } from './admission.ts'
 import type { Allocator } from './allocator.ts'
 import { without } from './ingress.ts'
-import { formerAddresses, lastAddresses, recordedAddresses, withTaken } from './last-addresses.ts'
+import { allLastAddresses, formerAddresses, recordedAddresses, withLost } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { addressesPerFamily, choiceOf, familyRequestOf, firstOfEachFamily, requestedPool } from './request.ts'
 import { familiesIn } from './selection.ts'
@@ -16,21 +14,11 @@ export function formerAfter(allocator: Allocator, service: Service, addresses: r
   const { remembered } = allocator
   const kept = addresses.map(address => remembered.asHeld(address))
   const isLost = (address: Address) => !isAmong(kept, remembered.asHeld(address))
-  const lost = lastAddresses(service).filter(isLost)
-  // An address that another program wrote into the status was never the Service's own.
   const recorded = recordedAddresses(service, 'lastIps')
+  // An address that another program wrote into the status was never the Service's own.
   const keepsRecorded = recorded.length > 0 && !recorded.some(isLost)
-  // Both families come from one pool, so the loss of one address can take the other along.
-  const isTaken = !keepsRecorded && lost.some(address => isWithdrawn(allocator, service, remembered.asHeld(address)))
-  return withTaken(service, isTaken ? lost : [], formerAddresses(service).filter(isLost))
-}
-
-/** Whether the pools no longer offer the address to the Service, as opposed to the Service asking for another. */
-function isWithdrawn(allocator: Allocator, service: Service, address: Address): boolean {
-  const pool = allocator.poolAt(address)
-  if (pool === undefined || !admits(pool, service)) return true
-  const requested = requestedPool(service)
-  return requested !== undefined && requested !== pool.name && requested === recordOf(service, 'pool')
+  const lost = keepsRecorded ? [] : allLastAddresses(service).filter(isLost)
+  return withLost(service, lost, formerAddresses(service).filter(isLost))
 }
 
 /** Whether automatic choice would give the Service one of its last or former addresses now. */
@@ -95,7 +83,7 @@ export function formerAddressReasons(allocator: Allocator, service: Service): Re
     const request = firstOfEachFamily(inPool, 1)
     if (request.length < held.length || !isGranted(allocator, service, request)) continue
     const lost = without(request, held).map(formatAddress).join(' and ')
-    const statement = `a change of the configuration took ${lost} from the service, which can go back`
+    const statement = `the service had ${lost} before, and can go back`
     const fix = `set the annotation metallb.io/loadBalancerIPs: ${request.map(formatAddress).join()}`
     return [{ code: 'formerAddressAvailable', ...worded({ statement, fix }) }]
   }

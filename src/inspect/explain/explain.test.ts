@@ -51,7 +51,7 @@ test('a Service that could have its former address again: the annotation that br
   const annotations = { 'controller.metallb.io/former-ips': 'default/web=192.0.2.10' }
   const moved = [...base, pool('spare', ['192.0.2.20/32']), withMetadata(service('web', '192.0.2.20'), { annotations })]
   const firstReason = (objects: KubeObject[]) => explained(explain(objects, 'default/web')).allocation.reasons[0]!
-  assert.match(firstReason(moved).message, /took 192.0.2.10 .* metallb.io\/loadBalancerIPs: 192.0.2.10$/)
+  assert.match(firstReason(moved).message, /had 192.0.2.10 .* metallb.io\/loadBalancerIPs: 192.0.2.10$/)
   assert.equal(firstReason([...moved, service('taker', '192.0.2.10')]).code, 'poolFull')
 })
 

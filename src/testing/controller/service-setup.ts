@@ -6,7 +6,7 @@ import type { Pool } from '../../core/config/index.ts'
 import { parseAddressEntry } from '../../core/ip/index.ts'
 import { type ObjectRef, objectKey } from '../../core/kubernetes/object.ts'
 import { FORMER_IPS_ANNOTATION, LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../core/kubernetes/service.ts'
-import type { EventTarget } from '../../ports/index.ts'
+import type { EventTarget, Informer } from '../../ports/index.ts'
 import { FakeKube } from '../kubernetes/fake-kube.ts'
 import { FakeClock } from '../system/fake-clock.ts'
 import { FakeLog } from '../system/fake-log.ts'
@@ -69,6 +69,8 @@ export class ServiceSetup {
   constructor({
     lbClass = '',
     kube = new FakeKube(),
+    informer = undefined as Informer<ServiceResource> | undefined,
+    arePoolsBehind = (): boolean => false,
     active = true,
     leads = (): boolean => true,
     conditions = true,
@@ -85,7 +87,7 @@ export class ServiceSetup {
       },
     }
     const { clock, log, metrics } = this
-    const informer = kube.informer(services)
+    informer ??= kube.informer(services)
     this.clusterUse = new ClusterUse({
       nodes: kube.informer(nodes),
       services: informer,
@@ -105,6 +107,7 @@ export class ServiceSetup {
       lbClass,
       active,
       leads,
+      arePoolsBehind,
       conditions,
       annotations,
       keepUntilReplaced,

@@ -127,6 +127,14 @@ export class FakeKube implements KubeApi {
     for (const listener of kind.listeners) listener({ kind: 'deleted', object })
   }
 
+  /** Returns a function that puts all objects back as they are now. As after a restore of etcd, no watch reports it. */
+  snapshot(): () => void {
+    const saved = new Map([...this.#kinds.values()].map(kind => [kind, new Map(kind.objects)]))
+    return () => {
+      for (const kind of this.#kinds.values()) kind.objects = new Map(saved.get(kind))
+    }
+  }
+
   peek<T extends KubeObject>(type: ResourceType<T>, ref: ObjectRef): T | undefined {
     return this.#kind(type).objects.get(objectKey(ref)) as T | undefined
   }

@@ -1,10 +1,11 @@
-/** A wrong range, or an edit of a Service that shares its address, costs no address once it is undone. */
+/** A wrong range, or an edit of a Service, costs no address once it is undone. */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { before, describe, test } from 'node:test'
+import { after, before, describe, test } from 'node:test'
 import { stringify } from 'yaml'
 import { recordsOf, services } from '../../../src/api/index.ts'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../src/core/kubernetes/service.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { eventually } from '../../framework/eventually.ts'
 import {
@@ -122,6 +123,40 @@ describe('a pool with a gap', () => {
     await inDefault('annotate', 'service/chat', annotation.replace(': ', '='))
     await expectAddresses(FIRST)
     await kubectl('delete', 'ipaddresspool/another')
+  })
+})
+
+describe('Services of a second pool', () => {
+  const office = (...ranges: string[]) => poolYaml('office', ranges)
+  const [V4, V6] = ['192.168.20.10-192.168.20.19', '2001:db8::10-2001:db8::19']
+  const hasAddresses = (...expected: string[]) =>
+    eventually(async () => assert.deepEqual(await addressesOf('app'), expected))
+
+  after(async () => {
+    await inDefault('delete', 'service/app')
+    await kubectl('delete', 'ipaddresspool/office')
+  })
+
+  test('wait for it if a backup brings them first', async () => {
+    const records = `${POOL_ANNOTATION}: office, ${LAST_IPS_ANNOTATION}: "default/app=192.168.20.14,2001:db8::14"`
+    await apply(serviceYaml('app', 'web', 'ipFamilyPolicy: PreferDualStack', `annotations: { ${records} }`))
+    await eventually(async () => assert.match(await eventsOf('app'), /WaitingForPool/))
+    await configure(office(V4, V6))
+    await hasAddresses('192.168.20.14', '2001:db8::14')
+  })
+
+  test('get their addresses back when a request for another pool is undone', async () => {
+    const request = (pool: string) =>
+      inDefault('annotate', '--overwrite', 'service/app', `metallb.io/address-pool=${pool}`)
+    await request('lan')
+    await hasAddresses('192.168.10.200')
+    await request('office')
+    await hasAddresses('192.168.20.14', '2001:db8::14')
+  })
+
+  test('list a new IPv4 address first, where the old one was', async () => {
+    await configure(office('192.168.20.30-192.168.20.39', V6))
+    await hasAddresses('192.168.20.30', '2001:db8::14')
   })
 })
 

@@ -1,13 +1,14 @@
 /** Follows the prefixes of links while this controller leads and a pool needs it. Until then no code is loaded. */
 import { Informers } from '../../../adapters/kube/index.ts'
-import { ipAddressPools, pods } from '../../../api/index.ts'
+import { pods } from '../../../api/index.ts'
 import type { PrefixFollower } from '../../../control/controller/link-prefix/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
+import { poolSources } from '../parts.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 export function linkPrefixes(context: ControllerContext): ControllerFeature {
   const { kube, writer, informers, states, leads, namespace, recorder, metrics, clock, random, log } = context
-  const pools = informers.of(ipAddressPools, { namespace })
+  const { pools } = poolSources({ informers, namespace })
   let inForce: readonly Pool[] = []
   let isActive = false
   let running: { follower: PrefixFollower; further: Informers } | undefined

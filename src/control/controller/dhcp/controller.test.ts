@@ -1,7 +1,8 @@
 /** The controller and the speakers' DHCP clients together, in simulated time. Leases last 600 s. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { dhcpLeases } from '../../../api/index.ts'
+import { dhcpLeases, services } from '../../../api/index.ts'
+import { POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { address, range } from '../../../testing/controller/allocator.ts'
 import { DhcpSetup, dhcpPool } from '../../../testing/controller/dhcp-setup.ts'
@@ -345,4 +346,19 @@ test('a silent server gets few discovers, and all Services have addresses soon a
   setup.server.isUp = true
   await setup.run(60 / 4 + 1)
   assert.equal(setup.server.leases.size, 60)
+})
+
+test('the leases still count after a restore of etcd has made the controller read all Services again', async () => {
+  const setup = await withWeb()
+  // A Service that appears with a status is the sign of a restore.
+  const web = setup.kube.peek(services, { namespace: 'shop', name: 'web' })!
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.50' }] } }
+  const metadata = {
+    namespace: 'shop',
+    name: 'restored',
+    annotations: { [POOL_ANNOTATION]: web.metadata.annotations![POOL_ANNOTATION]! },
+  }
+  setup.kube.put(services, { metadata, spec: web.spec, status })
+  await setup.run(5)
+  assert.deepEqual(setup.addresses, { 'shop/web': TOP, 'shop/restored': NEXT })
 })

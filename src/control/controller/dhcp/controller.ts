@@ -56,6 +56,8 @@ export class LeaseController {
   readonly #undecided = new Set<string>()
   /** By lease: what the allocator was told. Undefined before the first time. */
   #told: Map<string, KnownLease> | undefined
+  /** The allocator that was told. A restore of etcd replaces it within a term. */
+  #allocator: Allocator | undefined
   #isPassDue = false
   readonly #subscriptions = new Subscriptions()
 
@@ -164,6 +166,8 @@ export class LeaseController {
   /** Passes changed leases to the allocator, and has it decide again on the Services that they concern. */
   #tellAllocator(): ReadonlyMap<string, KnownLease> {
     const { allocation, services } = this.#options
+    if (allocation.allocator !== this.#allocator) this.#told = undefined
+    this.#allocator = allocation.allocator
     const before = this.#told
     const told = new Map([...this.#leases].map(([name, lease]) => [name, this.#forAllocator(lease)]))
     const changed = [...told, ...(before ?? [])].filter(([name]) => !isSame(before?.get(name), told.get(name)))

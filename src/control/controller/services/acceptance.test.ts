@@ -381,6 +381,7 @@ const pools: Example[] = [
       setup.expectEvents('A', assigned('10.0.0.0'), assigned('10.0.1.0'))
       await setup.put('A', { pool: undefined })
       setup.expectAddresses({ A: '10.0.1.0' })
+      setup.expectEvents('A', 'Normal FormerAddressAvailable the service had 10.0.0.0 before')
       await setup.put('A', { pool: 'zzz' })
       setup.expectAddresses({ A: '' })
       setup.expectEvents('A', failed('A', 'unknown pool "zzz"'))

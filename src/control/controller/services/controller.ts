@@ -13,6 +13,7 @@ import {
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { isSameVersion, objectKey, refOf } from '../../../core/kubernetes/object.ts'
+import { isOlder } from '../../../core/kubernetes/resource-version.ts'
 import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/kubernetes/service.ts'
 import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import { formatReason } from '../../../core/reasons/reason.ts'
@@ -85,7 +86,14 @@ export class ServiceController implements Task, UsageSource {
       this.#decided()
     })
     const { noPoolsGraceMs: noPoolsMs = 0, poolReturnGraceMs: returnMs = 0 } = options
-    this.#gracePeriods = new GracePeriods({ clock, log, noPoolsMs, returnMs, ended: () => this.#reconsider([]) })
+    this.#gracePeriods = new GracePeriods({
+      clock,
+      log,
+      noPoolsMs,
+      returnMs,
+      ended: () => this.#reconsider([]),
+      endedFor: key => this.#queue.add(key),
+    })
     this.#queue = new WorkQueue({ name: this.name, clock, log, workers: writers, handle: key => this.#handle(key) })
     this.#restoring = new WorkQueue({ name: 'restoring addresses', clock, log, handle: () => this.#restore() })
   }
@@ -165,6 +173,10 @@ export class ServiceController implements Task, UsageSource {
   #updatePools(): void {
     const { changed, affected } = this.allocator.setPools(this.#pools ?? [], this.#options.clusterUse?.ranges)
     if (!this.#restored || !changed) return
+    if (this.#options.services.isBehind) {
+      this.#startOver() // only the API knows which Services show the addresses that the pools have gained
+      return
+    }
     for (const key of affected)
       if (this.allocator.allocationOf(key) === undefined) this.#reconciler.withoutAddress.add(key)
     this.#reconsider(affected)
@@ -173,7 +185,7 @@ export class ServiceController implements Task, UsageSource {
   #optionsFor(service: Service): ReconcileOptions {
     const { keepUntilReplaced, configMaps } = this.#options
     const noPoolsHint = this.allocator.hasPools ? undefined : oldConfigurationHint(configMaps?.list() ?? [])
-    const keepWithoutPool = this.#gracePeriods.termOf(recordOf(service, 'pool'))
+    const keepWithoutPool = this.#gracePeriods.termOf(service)
     return { keepUntilReplaced, keepWithoutPool, noPoolsHint, waitToShare: true }
   }
 
@@ -185,7 +197,7 @@ export class ServiceController implements Task, UsageSource {
     else this.#forgetEverything()
   }
 
-  /** Another process leads now, so the assigned addresses here are no longer valid. */
+  /** Another process leads now, or etcd was restored, so the assigned addresses here are no longer valid. */
   #forgetEverything(): void {
     this.#restored = false
     this.#reconciler.end()
@@ -194,6 +206,11 @@ export class ServiceController implements Task, UsageSource {
     this.#context.versions.clear()
     this.#changed.clear()
     this.#notify((this.#pools ?? []).map(({ name }) => name))
+  }
+
+  #startOver(): void {
+    this.#forgetEverything()
+    this.#restoreSoon()
   }
 
   #restoreSoon(): void {
@@ -218,6 +235,7 @@ export class ServiceController implements Task, UsageSource {
     const { holders, others, refused } = restoreServices(this.allocator, ours)
     const held = holders.length
     if (this.allocator.hasPools) this.#warnOfRefused(refused)
+    this.#setAside(refused)
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
     this.#restored = true
     this.#publish()
@@ -249,10 +267,15 @@ export class ServiceController implements Task, UsageSource {
       this.#log.warn({ event: 'claimRefused', service: service.key, reason: reasons.map(formatReason).join('; ') })
   }
 
+  /** Outdated pools may refuse valid addresses. They stay in the status for now, so no other Service may get them. */
+  #setAside(refused: RestoredAllocations['refused']): void {
+    if (this.#reconciler.isBehind) for (const { service } of refused) this.allocator.setAside(service)
+  }
+
   /** Services that wait for their pool are processed a little later: if it returns at once, nothing is written. */
   #enqueue(list: readonly Service[]): void {
     for (const service of allocationOrder(this.allocator, list)) {
-      const hasGrace = this.#gracePeriods.termOf(recordOf(service, 'pool')) !== undefined
+      const hasGrace = this.#gracePeriods.termOf(service) !== undefined
       if (hasGrace && missingPool(this.allocator, service) !== undefined) {
         this.#reconciler.withoutAddress.add(service.key)
         this.#queue.addAfter(service.key, BRIEFLY_MS)
@@ -269,10 +292,8 @@ export class ServiceController implements Task, UsageSource {
     const { withoutAddress } = this.#reconciler
     const again = [...new Set([...affected, ...withoutAddress])].flatMap(key => this.#ownService(key) ?? [])
     this.#log.info({ event: 'force service reload', services: again.length })
-    restoreAllocations(
-      this.allocator,
-      again.filter(({ key }) => withoutAddress.has(key)),
-    )
+    const lacking = again.filter(({ key }) => withoutAddress.has(key))
+    this.#setAside(restoreAllocations(this.allocator, lacking).refused)
     this.#publish()
     this.#enqueue(again)
   }
@@ -292,6 +313,11 @@ export class ServiceController implements Task, UsageSource {
       this.#log.debug({ controller: 'ServiceReconciler', service: key, msg })
       return
     }
+    if (this.#showsRestoredEtcd(change)) {
+      this.#log.warn({ event: 'servicesRestored', service: key, msg: 'etcd was restored, reading all Services again' })
+      this.#startOver()
+      return
+    }
     if (change.kind !== 'deleted' && this.#claimsPoolAddress(object)) this.#options.clusterUse?.refresh()
     const echo = change.kind === 'updated' && differInConditionsOnly(change.before, object)
     if (!echo) this.#changed.add(key)
@@ -300,12 +326,28 @@ export class ServiceController implements Task, UsageSource {
   }
 
   /**
-   * A backup is restored one Service after another. One whose address is taken lets the others go first. Otherwise it
-   * would take the address of the next, that one the address of the third, and so on.
+   * Whether a Service has gone back to an older version, or a deleted one has returned with its status, which no client
+   * can create. Decided one by one, such Services would be refused the addresses that others have had since.
+   */
+  #showsRestoredEtcd(change: Change<ServiceResource>): boolean {
+    const { metadata } = change.object
+    if (change.kind === 'updated')
+      return isOlder(metadata.resourceVersion ?? '', change.before.metadata.resourceVersion ?? '')
+    const key = objectKey(metadata)
+    if (change.kind === 'deleted' || !change.object.status?.loadBalancer?.ingress?.length) return false
+    const service = this.#ownService(key)
+    const wasServed = service !== undefined && recordOf(service, 'pool') !== undefined
+    return wasServed && this.allocator.allocationOf(key) === undefined
+  }
+
+  /**
+   * A backup is restored one object after another, and the pools may come last. A Service whose address is taken lets
+   * the others go first. Otherwise it would take the address of the next, that one the address of the third, and so on.
    */
   #enqueueFromBackup(key: string): void {
     const service = this.#ownService(key)
     if (service !== undefined && !this.allocator.allocationOf(key)) this.allocator.remembered.add(service)
+    if (service !== undefined && missingPool(this.allocator, service)) this.#gracePeriods.startFor(key)
     if (service !== undefined && isDisplaced(this.allocator, service)) this.#queue.addAfter(key, BRIEFLY_MS)
     else this.#queue.add(key)
   }

@@ -1,4 +1,4 @@
-/** A change of the pools takes addresses from Services, and its undo gives them back. */
+/** A change of the pools or of a Service takes addresses, and its undo gives them back. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
@@ -80,6 +80,56 @@ test('wrong ranges outside the first one, and their undo, leave every Service on
       await changeAndRestart(setup, restart, lan(FIRST_V4, FIRST_V6))
       assert.deepEqual(addresses(), first)
     }
+  })
+  await fc.assert(property, FUZZ)
+})
+
+test('edits of Services and pools, undone in any order or from a backup, leave every address as it was', async () => {
+  const pools = [lan('10.0.0.0/28', 'fd00::/124'), poolOf('dmz', ['10.8.0.0/28', 'fd00:8::/124'])]
+  const wrongPools = fc.constantFrom(pools, [lan('10.1.0.0/28', 'fd00::/124'), pools[1]!], [pools[1]!])
+  const wrongFields = fc.constantFrom<ServiceFields>({ pool: 'dmz' }, { pool: 'typo' }, { ips: '198.51.100.1' })
+  const edits = fc.array(fc.tuple(fc.constantFrom(...NAMES), wrongFields), { minLength: 1, maxLength: 8, size: 'max' })
+  const undo = fc.shuffledSubarray([...NAMES, 'pools'], { minLength: NAMES.length + 1 })
+  const backupOrder = fc.shuffledSubarray([...NAMES, ...pools], { minLength: NAMES.length + pools.length })
+  const history = fc.record({ all: someServices, gaps: someGaps, edits, wrongPools, undo, when: restarts, backupOrder })
+  const grace = { noPoolsGraceMs: Number.POSITIVE_INFINITY, poolReturnGraceMs: 60_000 }
+
+  const property = fc.asyncProperty(history, async ({ all, gaps, edits, wrongPools, undo, when, backupOrder }) => {
+    // A Service that requests no pool would stay in dmz, where its address is valid.
+    const original = (name: string): ServiceFields => ({ ...SERVICES[name], pool: 'lan', ips: undefined })
+    const setup = await ServiceSetup.of(pools, grace)
+    for (const name of all) await setup.put(name, original(name))
+    const names = all.filter(name => !gaps.includes(name))
+    for (const name of gaps) await setup.remove(name)
+    const addressesIn = (cluster: ServiceSetup) => Object.fromEntries(names.map(name => [name, cluster.ips(name)]))
+    const first = addressesIn(setup)
+
+    for (const [name, fields] of edits.filter(([name]) => names.includes(name))) {
+      await setup.put(name, fields)
+      await setup.advance(3000)
+    }
+    await changeAndRestart(setup, when, ...wrongPools)
+    for (const name of undo) {
+      if (name === 'pools') await changeAndRestart(setup, when, ...pools)
+      else if (names.includes(name)) await setup.put(name, original(name))
+    }
+    await setup.advance(60_000)
+    assert.deepEqual(addressesIn(setup), first)
+
+    // Without their requests, nothing but the records keeps the Services from the pool that comes first.
+    const restored = await ServiceSetup.of([], grace)
+    const present: Pool[] = []
+    for (const object of backupOrder) {
+      if (typeof object !== 'string') {
+        present.push(object)
+        await restored.setPools(...present)
+      } else if (names.includes(object)) {
+        const { 'metallb.io/address-pool': _, ...annotations } = setup.resource(object).metadata.annotations!
+        await restored.put(object, { ...SERVICES[object], annotations })
+      }
+      await restored.advance(3000)
+    }
+    assert.deepEqual(addressesIn(restored), first)
   })
   await fc.assert(property, FUZZ)
 })
@@ -202,19 +252,39 @@ test('a Service that went to another pool stays there, and its event says how to
   setup.expectAddresses({ A: '10.9.0.0 fd00:9::', B: '10.0.0.0', C: '10.0.0.2' })
   setup.expectEvents(
     'A',
-    'Normal FormerAddressAvailable a change of the configuration took 10.0.0.1 and fd00:: from the service, which ' +
+    'Normal FormerAddressAvailable the service had 10.0.0.1 and fd00:: before, and ' +
       'can go back: set the annotation metallb.io/loadBalancerIPs: 10.0.0.1,fd00::',
   )
   await setup.put('A', { ips: '10.0.0.1,fd00::' })
   setup.expectAddresses({ A: '10.0.0.1 fd00::' })
-  assert.equal(formerOf(setup, 'A'), undefined)
+  assert.equal(formerOf(setup, 'A'), 'd/A=10.9.0.0,fd00:9::')
 })
 
-test('an address that the Service gave up, or that another program put into its status, is not recorded', async () => {
+test('an address that the Service gave up is recorded, but none that another program put in its status', async () => {
   const setup = await withGap()
   await setup.put('A', { ips: '10.0.0.7' })
   await setup.put('A', { status: [{ ip: '198.51.100.1' }] })
-  assert.deepEqual([setup.ips('A'), formerOf(setup, 'A')], ['10.0.0.7', undefined])
+  assert.deepEqual([setup.ips('A'), formerOf(setup, 'A')], ['10.0.0.7', 'd/A=10.0.0.1'])
+})
+
+test('a Service that requests fewer addresses for a while gets the same ones again', async () => {
+  const count = (text: string) => ({ annotations: { 'metallb.io/addresses-per-family': text } })
+  const setup = await withGap(count('2'))
+  await setup.put('A', count('1'))
+  await setup.put('A', count('2'))
+  setup.expectAddresses({ A: '10.0.0.1 10.0.0.2' })
+})
+
+test('a dual-stack Service keeps the order of its families, also if it lacks one for a while', async () => {
+  const setup = await ServiceSetup.of([lan('10.0.0.0/28', 'fd00::/124')])
+  await setup.put('A', SERVICES.preferred)
+  await setup.put('six', { cluster: V6, families: ['IPv6'] })
+  await setup.put('six', { ...SERVICES.preferred, cluster: DUAL.toReversed(), families: ['IPv6', 'IPv4'] })
+  await change(setup, lan('10.1.0.0/28', 'fd00::/124'))
+  setup.expectAddresses({ A: '10.1.0.0 fd00::', six: 'fd00::1 10.1.0.1' })
+  await change(setup, lan('fd00::/124'))
+  await restart(setup, lan('10.0.0.0/28', 'fd00::/124'))
+  setup.expectAddresses({ A: '10.0.0.0 fd00::', six: 'fd00::1 10.0.0.1' })
 })
 
 const forgeries: [what: string, record: string][] = [

@@ -1,6 +1,7 @@
 /** When a Service keeps an address that it could not get again. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
 const p = poolOf('p', ['10.0.0.0/30'])
@@ -168,6 +169,36 @@ test('a Service that requests a renamed pool has the grace period to follow', as
   setup.expectAddresses({ A: '10.0.0.0', B: '10.0.0.1' })
   await setup.put('A', { pool: 'new' })
   assert.deepEqual([setup.ips('A'), setup.poolOf('A')], ['10.0.0.0', 'new'])
+})
+
+const fromBackup = (name: string, ip: string) => ({
+  annotations: { [POOL_ANNOTATION]: 'p', [LAST_IPS_ANNOTATION]: `d/${name}=${ip}` },
+})
+
+test('a Service from a backup waits for its pool, also through a restart, and a copy of it does not', async () => {
+  const before = await ServiceSetup.of([r], forever)
+  await before.advance(3_600_000)
+  await before.put('A', fromBackup('A', '10.0.0.2'))
+  await before.put('copy', fromBackup('A', '10.0.0.2'))
+  await before.advance(59_000)
+  assert.deepEqual([before.ips('A'), before.ips('copy')], ['', '10.2.0.0'])
+  before.expectEvents('A', 'Warning WaitingForPool no pool has 10.0.0.2: the service waits for it for up to 1m0s')
+  await before.controller.stop()
+
+  const setup = await ServiceSetup.of([r], { ...forever, kube: before.kube })
+  await setup.advance(30_000)
+  await setup.setPools(p, r)
+  setup.expectAddresses({ A: '10.0.0.2' })
+})
+
+test('a Service from a backup takes another address after the grace period, which can be 0', async () => {
+  for (const poolReturnGraceMs of [60_000, 0]) {
+    const setup = await ServiceSetup.of([r], { poolReturnGraceMs })
+    await setup.advance(3_600_000)
+    await setup.put('A', fromBackup('A', '10.0.0.2'))
+    await setup.advance(poolReturnGraceMs)
+    setup.expectAddresses({ A: '10.2.0.0' })
+  }
 })
 
 test('there is no grace period if a pool changed its addresses', async () => {

@@ -1,6 +1,8 @@
 import { formatDuration } from '../../../core/config/index.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
+import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import { excerpt } from '../../../core/text/excerpt.ts'
-import type { Clock, Logger } from '../../../ports/index.ts'
+import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
 export interface GracePeriodOptions {
@@ -10,15 +12,18 @@ export interface GracePeriodOptions {
   readonly noPoolsMs: number
   /** How long Services keep their addresses while their own pool is missing and others exist. */
   readonly returnMs: number
-  /** Called when a grace period has ended. */
+  /** Called when the grace period of a pool has ended. */
   readonly ended: () => void
+  /** Called when the grace period of a Service from a backup has ended. */
+  readonly endedFor: (key: string) => void
 }
 
 /**
  * Decides how long Services keep the addresses of a pool that is missing. It may return: GitOps tools, Helm hooks and
  * renames delete a pool and create it again, and an installation deletes or creates its pools one after another.
  *
- * Only changes of the pools start a period. Tenants can write the name of a pool on a Service, and gain no time by it.
+ * Only changes of the pools start a period in which addresses are kept. Tenants can write the name of a pool on a
+ * Service, and gain no time by it. A Service from a backup holds nothing while it waits, so it gets its own period.
  */
 export class GracePeriods {
   readonly #options: GracePeriodOptions
@@ -26,6 +31,8 @@ export class GracePeriods {
   #pools: ReadonlySet<string> | undefined
   /** When each running period ends, by the name of the missing pool. */
   readonly #ends = new Map<string | typeof ANY_POOL, number>()
+  /** The running periods of Services from a backup, by Service. */
+  readonly #timers = new Map<string, Timer>()
 
   constructor(options: GracePeriodOptions) {
     this.#options = options
@@ -53,9 +60,23 @@ export class GracePeriods {
     this.#setAlarm()
   }
 
-  /** How long a Service keeps addresses of this pool, as the end of a sentence. Undefined if no period is running. */
-  termOf(pool: string | undefined): string | undefined {
-    if (!this.#ends.has(ANY_POOL) && !this.#ends.has(pool ?? ANY_POOL)) return undefined
+  /** To be called when a Service from a backup has arrived before its pool. */
+  startFor(key: string): void {
+    const { clock, returnMs, endedFor } = this.#options
+    if (returnMs === 0) return
+    this.#timers.get(key)?.cancel()
+    const timer = clock.after(returnMs, () => {
+      this.#timers.delete(key)
+      endedFor(key)
+    })
+    this.#timers.set(key, timer)
+  }
+
+  /** How long the Service waits for its pool, as the end of a sentence. Undefined if no period is running. */
+  termOf(service: Service): string | undefined {
+    const pool = recordOf(service, 'pool')
+    const hasOwnPeriod = this.#timers.has(service.key) && service.ingress.length === 0 && this.#periodMs > 0
+    if (!hasOwnPeriod && !this.#ends.has(ANY_POOL) && !this.#ends.has(pool ?? ANY_POOL)) return undefined
     const ms = this.#periodMs
     if (!this.#pools?.size) return Number.isFinite(ms) ? `for ${text(ms)} without pools` : 'until there are pools again'
     if (pool === undefined || this.#pools.has(pool)) return undefined
@@ -64,6 +85,7 @@ export class GracePeriods {
 
   stop(): void {
     this.#alarm.set(undefined)
+    for (const timer of this.#timers.values()) timer.cancel()
   }
 
   get #periodMs(): number {

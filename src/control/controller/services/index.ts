@@ -1,2 +1,2 @@
 export { ServiceController } from './controller.ts'
-export type { UsageSource } from './options.ts'
+export type { ServiceControllerOptions, UsageSource } from './options.ts'

@@ -17,6 +17,8 @@ export interface ServiceControllerOptions extends RecordKeeperOptions {
    * Lease.
    */
   readonly leads?: () => boolean
+  /** Whether the pools that were set last are known to lack changes. Absent: never. */
+  readonly arePoolsBehind?: () => boolean
   /** A Service keeps its address until the requested one is free. Default false. */
   readonly keepUntilReplaced?: boolean
   /**

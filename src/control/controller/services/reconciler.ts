@@ -1,6 +1,7 @@
 import { conflictText, parseService, type ServiceResource, STATUS_CONTESTED, services } from '../../../api/index.ts'
 import {
   Allocator,
+  mayLoseAddress,
   type ReconcileOptions,
   type ReconcileResult,
   reconcileService,
@@ -51,6 +52,8 @@ export class ServiceReconciler {
   readonly withoutAddress = new Set<string>()
   /** Services of another class now, whose records still have to be removed. */
   readonly #foreign = new Set<string>()
+  /** Services that are left as they are until the watches have caught up. */
+  readonly #postponed = new Set<string>()
   readonly #reporter: ServiceReporter
   readonly #pending: PendingServices
   readonly #rewrites: RewriteLimiter
@@ -82,12 +85,25 @@ export class ServiceReconciler {
     return this.#ended || this.#context.options.leads?.() === false
   }
 
+  /**
+   * Whether the pools or the cached Services are known to lack changes. After a restore of etcd their watches return
+   * one after the other, and in between the addresses of one time would be judged by the pools of another.
+   */
+  get isBehind(): boolean {
+    const { services, arePoolsBehind } = this.#context.options
+    return services.isBehind === true || arePoolsBehind?.() === true
+  }
+
   /** `own`: the Service itself changed, not only its surroundings. */
   async reconcile(key: string, own: boolean): Promise<'done' | 'retry'> {
     if (this.#isOver) return 'done'
     const { options, versions, requeue } = this.#context
     const resource = options.services.get(refOf(key))
-    if (resource === undefined) return this.#gone(key)
+    if (resource === undefined) {
+      // A Service that the API has listed may be missing only in the cache.
+      const mayExist = !own && options.services.isBehind && this.allocator.allocationOf(key) !== undefined
+      return mayExist ? this.#postpone(key) : this.#gone(key)
+    }
     if (versions.isStale(key, resource.metadata.resourceVersion)) {
       requeue(key, STALE_MS)
       return 'done'
@@ -112,6 +128,17 @@ export class ServiceReconciler {
     recorder.event(eventTarget(services, service), 'Warning', STATUS_CONTESTED, message)
   }
 
+  #postpone(key: string): 'done' {
+    const { options, requeue, decided } = this.#context
+    const msg = 'leaving the addresses as they are until the watches have caught up'
+    if (!this.#postponed.has(key)) options.log.warn({ event: 'decisionPostponed', service: key, msg })
+    this.#postponed.add(key)
+    if (this.allocator.allocationOf(key) === undefined) this.withoutAddress.add(key)
+    requeue(key, STALE_MS)
+    decided(key)
+    return 'done'
+  }
+
   #gone(key: string): 'done' {
     const { options, versions, decided } = this.#context
     this.#forget(key)
@@ -127,6 +154,8 @@ export class ServiceReconciler {
     const { options, errors, decided, requeue } = this.#context
     const { log } = options
     const service = parseService(resource)
+    if (this.isBehind && mayLoseAddress(this.allocator, service)) return this.#postpone(service.key)
+    this.#postponed.delete(service.key)
     const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service))
     this.allocator.wait(service, outcome.needs)
     const { key, type } = service
@@ -231,6 +260,7 @@ export class ServiceReconciler {
     this.allocator.remembered.forget(key)
     this.allocator.endRejoinWait(key, true)
     this.withoutAddress.delete(key)
+    this.#postponed.delete(key)
   }
 }
 
@@ -245,5 +275,5 @@ function requestOf({ metadata: { annotations }, spec }: ServiceResource): string
 
 const UNCHANGED = 'service converged, no change'
 
-/** When to check again whether the cache has the newest version of the Service. */
+/** When to check again whether the caches have caught up. */
 const STALE_MS = 1000

@@ -140,7 +140,7 @@ test('an address of the other family stays meanwhile', async () => {
   await setup.put('udp', { key: 'new' })
   setup.expectAddresses({ udp: 'fd00::1' })
   await setup.advance(REJOIN_WAIT_MS)
-  setup.expectAddresses({ udp: 'fd00::1 10.0.0.2' })
+  setup.expectAddresses({ udp: '10.0.0.2 fd00::1' })
 })
 
 test('after the wait, PreferDualStack moves to a pool that has both families', async () => {

@@ -40,11 +40,13 @@ class Setup {
   readonly annotations: Record<string, string | undefined> = {}
   readonly loader: ConfigLoader
   readonly stateName: string
+  /** The kinds whose watches are interrupted. */
+  readonly behind = new Set<string>()
   reversed = false
   result: SyncResult | Error = 'success'
 
   constructor(node?: string, mode?: BgpMode) {
-    const { kube } = this
+    const { kube, behind } = this
     this.stateName = node === undefined ? 'controller' : `speaker-${node}`
     if (node !== undefined) kube.put(nodes, { metadata: { name: node } })
     const listed = kube.informer(ipAddressPools).list
@@ -63,9 +65,17 @@ class Setup {
         pools: {
           ...kube.informer(ipAddressPools),
           list: () => (this.reversed ? listed().reverse() : listed()),
+          get isBehind() {
+            return behind.has('pools')
+          },
         },
         communities: kube.informer(communities),
-        namespaces: kube.informer(namespaces),
+        namespaces: {
+          ...kube.informer(namespaces),
+          get isBehind() {
+            return behind.has('namespaces')
+          },
+        },
         ...(node === undefined
           ? {}
           : {
@@ -703,4 +713,23 @@ test('the controller applies the deletion of a pool at once', async () => {
   setup.kube.remove(ipAddressPools, { namespace: NAMESPACE, name: 'a' })
   await setup.settle()
   assert.equal([...setup.applied.at(-1)!.pools].length, 1)
+})
+
+test('pools are behind until the news of their watch is applied, and with the namespaces they select', async () => {
+  const setup = await new Setup().start()
+  const { kube, loader, behind } = setup
+  const metadata = { name: 'lan', namespace: NAMESPACE }
+  const addresses = ['192.0.2.0/28']
+  behind.add('pools')
+  assert.equal(loader.arePoolsBehind, true)
+  for (let change = 0; change < 2; change++) kube.put(ipAddressPools, { metadata, spec: { addresses } })
+  behind.clear()
+  assert.equal(loader.arePoolsBehind, true)
+  await setup.settle()
+  behind.add('namespaces')
+  assert.equal(loader.arePoolsBehind, false)
+  const serviceAllocation = { namespaceSelectors: [{ matchLabels: { team: 'shop' } }] }
+  kube.put(ipAddressPools, { metadata, spec: { addresses, serviceAllocation } })
+  await setup.settle()
+  assert.equal(loader.arePoolsBehind, true)
 })

@@ -162,6 +162,17 @@ export class ConfigLoader implements Task {
     }
   }
 
+  /**
+   * Whether the pools in force are known to lack changes: their watch is interrupted, or its news is not applied yet.
+   * Namespaces count only if a pool selects them by their labels.
+   */
+  get arePoolsBehind(): boolean {
+    const { pools, namespaces } = this.#options.sources
+    if (pools.isBehind || this.#queue.isWaiting(CONFIG)) return true
+    if (!namespaces.isBehind) return false
+    return pools.list().some(({ spec }) => spec?.serviceAllocation?.namespaceSelectors?.length)
+  }
+
   /** Of the objects in force. Undefined if there is no configuration. */
   generations(): Generations | undefined {
     return this.#inForce?.generations
