@@ -16,3 +16,8 @@ for (const [name, message, receivers] of [
     const names = directReceivers(message as Message, MEMBERS, misses).map(member => member.name)
     assert.equal(names.join(), receivers)
   })
+
+test('of 20 nodes that do not hear a node, eight get its news directly', () => {
+  const members = Array.from({ length: 20 }, (_, i) => ({ name: `node${i}` }) as Member)
+  assert.equal(directReceivers({ kind: 'alive', node: 'b' } as Message, members, () => true).length, 8)
+})

@@ -21,3 +21,9 @@ for (const [name, before, after, moves] of [
     index.apply({ kind: 'added', object: before })
     assert.equal(index.apply({ kind: 'updated', before, object: after }), moves)
   })
+
+test('of 1,001 deleted Nodes, the first is forgotten', () => {
+  const index = new NodeIndex()
+  for (let i = 0; i <= 1000; i++) index.apply({ kind: 'deleted', object: { metadata: { name: `node${i}` } } })
+  assert.deepEqual([index.deleted.size, index.deleted.has('node0'), index.deleted.has('node1000')], [1000, false, true])
+})

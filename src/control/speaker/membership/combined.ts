@@ -76,7 +76,7 @@ export class CombinedMembership implements Membership, Task {
       notify: (latest, changes) => this.#notify(latest, changes),
     })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
-    this.#pings = new LivenessPings(options.memberlist, () => this.#view.outdate())
+    this.#pings = new LivenessPings({ memberlist: options.memberlist, clock, onChange: () => this.#view.outdate() })
     this.#unheard = options.heartbeats && new UnheardSpeakers()
   }
 
@@ -108,6 +108,7 @@ export class CombinedMembership implements Membership, Task {
     const { memberlist, heartbeats } = this.#options
     this.#view.freeze()
     this.#unfollow()
+    this.#pings.stop()
     this.#releaseTimer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
   }

@@ -117,3 +117,12 @@ test('among 700 speakers a join gets more time, and so does the wait for the fir
   await setup.joinsIn(100)
   assert.equal(setup.isJoined, true)
 })
+
+test('20 speakers are joined eight at a time', async () => {
+  const setup = new Setup()
+  const addresses = Array.from({ length: 20 }, (_, n) => `10.1.0.${n}`)
+  setup.discover(...addresses)
+  const first = await setup.joinsIn(JOIN_MS / 2)
+  assert.equal(first.length, 8)
+  assert.deepEqual([...first, ...(await setup.joinsIn(3 * JOIN_MS))].sort(), addresses.sort())
+})
