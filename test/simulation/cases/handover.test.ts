@@ -55,3 +55,16 @@ test('the claims of a speaker that starts slowly make no other one reopen its wa
   await trial.throughout(7000, () => trial.except('node1').every(node => !trial.machine(node).speaker!.api.isBehind()))
   assert.ok(trial.owners.includes('node1,node2'))
 })
+
+test('a takeover delays no later change, also where watches are slow to reopen', async () => {
+  const trial = await Trial.start(5, { catchUpMs: 1500 })
+  const before = trial.owners
+  for (let round = 0; round < 10; round++) {
+    const undrain = trial.fault('node-drained', ['node1'])
+    await trial.within(100, () => trial.isAmong(trial.nodes) && !trial.owners.includes('node1'))
+    await trial.world.run(700)
+    undrain()
+    await trial.expectOwners(100, before)
+    await trial.world.run(700)
+  }
+})

@@ -73,7 +73,7 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
   })
   const parts = { ...options, clients, claims: responder, scans: responder }
   const macsOf = (node: string) => (repliesWithPreviousMac && membership.macsOf?.(node)) || []
-  const yielding: Yielding = new Yielding({ ...parts, announces: ip => conflicts.announces(ip) })
+  const yielding: Yielding = new Yielding({ ...parts, announcedForMs: ip => conflicts.announcedForMs(ip) })
   const layer2 = new Layer2Protocol({
     ...parts,
     yielding,

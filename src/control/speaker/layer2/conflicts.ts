@@ -105,8 +105,10 @@ export class ConflictWatch implements Task {
     this.#conflicts.clear()
   }
 
-  announces(ip: string): boolean {
-    return this.#holders.has(ip)
+  /** For how long this node has announced the address; undefined if it does not. */
+  announcedForMs(ip: string): number | undefined {
+    const holders = this.#holders.get(ip)
+    return holders && this.#options.clock.monotonic() - Math.min(...holders.values())
   }
 
   #servicesOf(ip: string): string[] {
@@ -162,12 +164,6 @@ export class ConflictWatch implements Task {
     return ended
   }
 
-  /** For how long this node has announced the address; undefined if it does not. */
-  #heldMs(ip: string): number | undefined {
-    const holders = this.#holders.get(ip)
-    return holders && this.#options.clock.monotonic() - Math.min(...holders.values())
-  }
-
   /** Another network may use the same address. */
   #isOnAnnouncedLink({ ip, interface: name }: AddressClaim): boolean {
     const links = this.#servicesOf(ip).map(service => this.#options.layer2.announcedOn(service))
@@ -186,7 +182,7 @@ export class ConflictWatch implements Task {
   }
 
   #receive(claim: AddressClaim): void {
-    const heldMs = this.#heldMs(claim.ip)
+    const heldMs = this.announcedForMs(claim.ip)
     if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
     if (this.#showsOwnFault(claim)) return
     const { clients, clock } = this.#options

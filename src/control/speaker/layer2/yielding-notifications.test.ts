@@ -38,7 +38,7 @@ class Setup {
     watches: this.watches,
     log: this.log,
     membership: this.membership,
-    announces: ip => !this.yielded.map(ipOf).includes(ip),
+    announcedForMs: ip => (this.yielded.map(ipOf).includes(ip) ? undefined : 60_000),
     interfaces: this.interfaces,
     lifecycle: startLifecycle({
       membership: this.membership,

@@ -44,7 +44,7 @@ let members: Members
 let log: FakeLog
 let rule: Yielding
 let watches: FakeWatches
-let own: { announces: boolean; hasLostAddress: boolean }
+let own: { announcedForMs: number | undefined; hasLostAddress: boolean }
 let interfaces: FakeInterfaces
 
 beforeEach(() => {
@@ -53,14 +53,14 @@ beforeEach(() => {
   members = new Members(['node-a', 'node-b', 'node-c', 'node-d'], 'node-b')
   log = new FakeLog()
   watches = new FakeWatches()
-  own = { announces: true, hasLostAddress: false }
+  own = { announcedForMs: 60_000, hasLostAddress: false }
   interfaces = new FakeInterfaces('eth0')
   rule = new Yielding({
     node: 'node-b',
     claims,
     membership: members,
     watches,
-    announces: () => own.announces,
+    announcedForMs: () => own.announcedForMs,
     interfaces: { current: () => [] },
     lifecycle: startLifecycle({
       membership: members,
@@ -163,7 +163,7 @@ test('a speaker whose watches catch up keeps the address, and does not reopen th
     watches.catchUp()
   }
   assert.deepEqual([watches.reconnects, against(), members.isolatedStates], [2, undefined, []])
-  own.announces = false
+  own.announcedForMs = undefined
   await pass(1000)
   assert.equal(clock.armed, 0)
 })
@@ -171,9 +171,20 @@ test('a speaker whose watches catch up keeps the address, and does not reopen th
 test('an ordinary takeover reopens no watch', async () => {
   answers(C)
   await pass(200)
-  own.announces = false
+  own.announcedForMs = undefined
   await pass(1000)
   assert.deepEqual([watches.reconnects, clock.armed], [0, 0])
+})
+
+test('the new owner reopens its watches only if the former one still claims the address after 0.3 s', async () => {
+  own.announcedForMs = 299
+  answers(C)
+  await pass(1000)
+  assert.equal(watches.reconnects, 0)
+  own.announcedForMs = 1299
+  answers(C)
+  await pass(1000)
+  assert.equal(watches.reconnects, 1)
 })
 
 const MANY = Array.from({ length: 40 }, (_, n) => `192.168.1.${n + 1}`)

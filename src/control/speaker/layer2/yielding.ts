@@ -24,8 +24,8 @@ export interface YieldingOptions {
   readonly membership: ApiIsolation & Members & SpeakerLookup & Pick<Joining, 'starting'>
   readonly watches: Pick<Watches, 'isBehind'>
   readonly interfaces: Pick<Interfaces, 'current'>
-  /** Whether this node has decided to announce the address. */
-  readonly announces: (ip: string) => boolean
+  /** The time since this node has decided to announce the address; undefined if it does not announce it. */
+  readonly announcedForMs: (ip: string) => number | undefined
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe' | 'send'>
   readonly clock: Clock
   readonly log: Logger
@@ -109,7 +109,7 @@ export class Yielding implements Task {
     const { node, clock, lifecycle, interfaces } = this.#options
     const claimant = this.#speakerOf(mac)
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
-    if (!facesClients(interfaces, name, parseAddress(ip)!)) return
+    if (!facesClients(interfaces, name, parseAddress(ip)!) || this.#isOrdinaryTakeover(ip)) return
     const nowMs = clock.monotonic()
     this.#contested.set(ip, {
       interface: name,
@@ -120,6 +120,16 @@ export class Yielding implements Task {
       incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
+  }
+
+  /**
+   * The former owner learns of a takeover a moment later, and claims the address until then. That is no reason to
+   * reopen the watches, which would delay the next change. If it goes on announcing, further claims follow.
+   */
+  #isOrdinaryTakeover(ip: string): boolean {
+    const { announcedForMs, watches } = this.#options
+    const isUpToDate = this.#staleness === undefined && !watches.isBehind()
+    return isUpToDate && (announcedForMs(ip) ?? Infinity) < DURATIONS.takeover
   }
 
   #tick(): void {
@@ -158,7 +168,7 @@ export class Yielding implements Task {
   }
 
   #forgetReleased(): void {
-    for (const [ip] of this.#overdue()) if (!this.#options.announces(ip)) this.#contested.delete(ip)
+    for (const [ip] of this.#overdue()) if (this.#options.announcedForMs(ip) === undefined) this.#contested.delete(ip)
   }
 
   /**
