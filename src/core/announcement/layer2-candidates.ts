@@ -45,9 +45,10 @@ function implementationsIn(state: ClusterState): Record<NarrowingRule, RulesFor>
     usesEndpoints: (group, inTurn) => (inTurn ? newEndpoints(group[0]!) : group.flatMap(newEndpoints)),
     servesYoungerServices: (group, inTurn) =>
       inTurn ? group.slice(1).flatMap(one => [servesRule(one), ...newEndpoints(one)]) : [],
+    hasNodeObject: () => preferences.missingNode,
     isNotTerminating: group => group.flatMap(one => preferences.terminating(one)),
     isNotDrained: () => preferences.drain,
-    isNotLastResort: () => preferences.lastResort,
+    isNotHeld: () => preferences.holdDown,
     isPreferredNode: group => group.flatMap(one => preferences.preferredNode(one)),
   }
 }

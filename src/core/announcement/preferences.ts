@@ -58,8 +58,10 @@ export class Preferences {
   readonly layer2Outdated: readonly Rule[]
   /** Against nodes in maintenance. */
   readonly drain: readonly Rule[]
-  /** Against nodes in hold-down or without a Node object. */
-  readonly lastResort: readonly Rule[]
+  /** Against nodes in hold-down. */
+  readonly holdDown: readonly Rule[]
+  /** Against nodes without a Node object. */
+  readonly missingNode: readonly Rule[]
   readonly #outdatedNodes: readonly (string | undefined)[]
   readonly #bgpHealth: readonly Rule[]
   readonly #state: ClusterState
@@ -75,7 +77,8 @@ export class Preferences {
     const reporting = [...reports].flatMap(([node, report]) => (report.outdated ? node : []))
     this.layer2Outdated = reporting.some(node => node === nodeWithoutApi) ? [] : ruleOf(reporting, nodeOutdated)
     this.drain = ruleOf(names, name => drainOf(name, state))
-    this.lastResort = ruleOf(names, name => lastResortReason(name, state))
+    this.holdDown = ruleOf(names, name => holdDownOf(name, state))
+    this.missingNode = ruleOf(names, name => missingNodeOf(name, state))
   }
 
   /**
@@ -186,13 +189,14 @@ function onlyTerminating(service: Service, node: string): Reason {
   }
 }
 
-function lastResortReason(node: string, { held, nodes }: ClusterState): Reason | undefined {
-  const object = { kind: 'Node', name: node }
-  if (held?.has(node)) {
-    const message = `node ${node} came back a short time ago and does not take addresses back yet (--hold-down)`
-    return { code: 'heldDown', message, object }
-  }
+function holdDownOf(node: string, { held }: ClusterState): Reason | undefined {
+  if (!held?.has(node)) return undefined
+  const message = `node ${node} came back a short time ago and does not take addresses back yet (--hold-down)`
+  return { code: 'heldDown', message, object: { kind: 'Node', name: node } }
+}
+
+function missingNodeOf(node: string, { nodes }: ClusterState): Reason | undefined {
   if (nodes.has(node)) return undefined
   const message = `node ${node} has no Node object, and another node can announce the service`
-  return { code: 'nodeMissing', message, object }
+  return { code: 'nodeMissing', message, object: { kind: 'Node', name: node } }
 }

@@ -25,6 +25,7 @@ const FLAWS = {
   'does not forward': '0.1.0',
   'is outdated': '0.5.0',
   'has a new endpoint': '0.1.0',
+  'has no Node object': 'upstream',
   'has a terminating endpoint': '0.1.0',
   'is drained': '0.1.0',
   'is held': 'upstream',
@@ -62,7 +63,7 @@ function stateWith(ofA: Flaw | undefined, ofB: Flaw | undefined, neighbor: NodeR
       ...anEndpoint(node),
       ...(flaw === 'has a terminating endpoint' && { terminating: true }),
     })),
-    nodes: NODES.map(node =>
+    nodes: NODES.filter(node => !nodesThat('has no Node object').includes(node)).map(node =>
       aNode(node, nodesThat('is drained').includes(node) ? { labels: { [DRAIN_LABEL]: '' } } : {}),
     ),
     held: nodesThat('is held'),

@@ -31,12 +31,17 @@ export const NARROWING_RULES = {
   usesEndpoints: { level: '0.1.0' },
   /** With `share-local-services`, it can serve each further Service, and uses its endpoints, from old to young. */
   servesYoungerServices: { level: '0.3.0', alsoWithoutMemberlist: true },
+  /**
+   * It has a Node object. Speakers that started after a deletion do not know the node, and elect another one. So this
+   * rule comes before all that only prefer one working node to another.
+   */
+  hasNodeObject: { level: 'no report' },
   /** With policy Local, it has an endpoint that is not terminating. Those still serve, so this rule comes late. */
   isNotTerminating: { level: '0.1.0' },
   /** It is not drained. */
   isNotDrained: { level: '0.1.0' },
-  /** It is not in hold-down, and has a Node object. */
-  isNotLastResort: { level: 'no report' },
+  /** It is not in hold-down. */
+  isNotHeld: { level: 'no report' },
   /** It is the node that the Service's annotation prefers. */
   isPreferredNode: { level: '0.1.0' },
 } as const satisfies Record<string, Needs>

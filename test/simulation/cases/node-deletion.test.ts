@@ -56,3 +56,18 @@ test('clients come back when the node loses the API server', async () => {
   trial.fault('api-unreachable', ['node1'])
   await trial.within(45_000, () => trial.used.join() === trial.owners.join())
 })
+
+for (const [name, options, drained] of [
+  ['in hold-down', { holdDownSeconds: 10 }, []],
+  ['drained', {}, ['node2', 'node3']],
+] as const)
+  test(`a node without a Node object leaves its addresses to restarted speakers that are ${name}`, async () => {
+    const trial = await Trial.start(3, options)
+    for (const node of drained) trial.fault('node-drained', [node])
+    trial.fault('node-deleted', ['node1'])
+    for (const node of ['node2', 'node3']) {
+      await trial.during(1000, 'speaker-killed', [node])
+      await trial.world.run(3000)
+    }
+    await trial.throughout(3000, () => trial.isAmong(trial.nodes) && !trial.owners.includes('node1'))
+  })
