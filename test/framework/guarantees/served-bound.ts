@@ -82,8 +82,10 @@ function singleFaultBound(recent: readonly Moment[], first: Moment): string | un
 
 /** A client that has missed the gratuitous packets waits for their next repetition, or else for its entry to expire. */
 function withCacheMs(failoverMs: number, run: Run, address: string, first: Moment, last: Moment): number {
-  // The entry went wrong when connections began to fail. Other nodes may have become able since.
-  const served = run.moments.findLastIndex(({ clockMs, connects }) => clockMs < first.clockMs && connects[address])
+  // The entry went wrong when the client lost the owner. Other nodes may have become able since. A connection alone
+  // shows nothing, because a node that has given the address up still forwards.
+  const hasOwner = ({ connects, announcers }: Moment) => connects[address] && Boolean(announcers[address]?.length)
+  const served = run.moments.findLastIndex(moment => moment.clockMs < first.clockMs && hasOwner(moment))
   const failedMs = Math.max(run.moments[served + 1]!.clockMs, first.clockMs - boundMs('neighbor-cache'))
   if (!mayHaveMissedPackets(momentsAround(run, failedMs, last), address)) return failoverMs
   const outage = run.moments.slice(run.moments.indexOf(first), run.moments.indexOf(last) + 1)

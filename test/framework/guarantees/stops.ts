@@ -99,14 +99,22 @@ function inMinority(node: string, run: Run): boolean[] {
   })
   const lastsFor = (ms: number) => throughout(moments, [ms + (simulated ? 0 : LAG_MS), 0], (_, i) => isMinority[i]!)
   const byHeartbeats = lastsFor(detectionMs(run))
-  // Only memberlist can drop a speaker that the node has heard through others.
+  // Only memberlist can drop a speaker that the node has heard through others, or of which a waking one has told it.
   let indirectUntilMs = 0
   return lastsFor(memberlistMs).map((byMemberlist, i) => {
     const moment = moments[i]!
     const isIndirect = (other: string) => other !== node && !moment.faults.routes(other, node)
-    if (heardBy(node, moment, run).some(isIndirect)) indirectUntilMs = moment.clockMs + memberlistMs
+    const heard = heardBy(node, moment, run)
+    if (heard.some(isIndirect) || heard.some(other => other !== node && wakes(other, moment)))
+      indirectUntilMs = moment.clockMs + memberlistMs
     return hasHeartbeats(run) && moment.clockMs >= indirectUntilMs ? byHeartbeats[i]! : byMemberlist
   })
+}
+
+/** A speaker that has stood still lists the speakers that died meanwhile, and passes that list on. */
+function wakes(node: string, { event }: Moment): boolean {
+  if (event?.kind !== 'repair' || !event.fault.on.includes(node)) return false
+  return event.fault.kind === 'node-hangs' || event.fault.kind === 'speaker-frozen'
 }
 
 /** For each moment: whether `node` has seen the other speaker's present Pod run. A crash leaves the Pod in place. */

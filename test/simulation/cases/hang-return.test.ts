@@ -71,3 +71,25 @@ for (const [name, upstream] of Object.entries({ ours: [], "upstream's": ['node1'
     assert.ok(history.events.slice(woke).some(({ kind }) => kind === 'reset'))
     if (upstream.length === 0) assert.deepEqual(check(history).violations, [])
   })
+
+test('a minority that a waking speaker tells of a dead one stops within 2 s, and never with upstream', async () => {
+  async function afterWaking(upstream: readonly string[]): Promise<Trial> {
+    const trial = await Trial.start(4, { requireMajority: true, upstream })
+    trial.fault('reboot', ['node1'])
+    const restart = trial.fault('node-reset', ['node2'])
+    await trial.world.run(5000)
+    const wake = trial.fault('node-hangs', ['node4'])
+    await trial.world.run(21_000)
+    restart()
+    trial.fault('reboot', ['node3'])
+    await trial.world.run(7700)
+    wake()
+    await trial.world.run(2000)
+    return trial
+  }
+  const answers = (trial: Trial) => trial.ownersAmong(['node2']).includes('node2')
+  const ours = await afterWaking([])
+  await ours.throughout(5000, () => !answers(ours))
+  const upstream = await afterWaking(['node1', 'node2', 'node3', 'node4'])
+  await upstream.throughout(30_000, () => answers(upstream))
+})

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { peakRate } from '../../../src/testing/system/peak-rate.ts'
+import { nodeNames } from '../network/plan.ts'
 import { isToAll } from '../network/segment.ts'
-import { servicePlan } from '../setup.ts'
+import { type Setup, servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'
 
 const services = Array.from({ length: 12 }, (_, i) => servicePlan(i, i % 2 === 0 ? 'arp' : 'ndp'))
@@ -175,4 +176,19 @@ test('with a limit of frames, the repetitions keep to it and reach every address
   await trial.during(20_000, 'partition', ['client'], trial.nodes)
   await trial.within(10_000, () => usesOnly(trial, trial.except('node1')))
   assert.ok(peakRate(times.map(atMs => ({ atMs }))) <= 9)
+})
+
+test('a client that misses 18 s around a death finds the owners sooner than with upstream', async () => {
+  async function msUntilFound(options: Partial<Setup>): Promise<number> {
+    const trial = await Trial.start(7, { services, ...options })
+    trial.fault('reboot', ['node5'])
+    await trial.during(17_800, 'partition', ['client'], trial.nodes)
+    const startMs = trial.world.now
+    await trial.within(65_000, () => trial.used.join() === trial.owners.join())
+    return trial.world.now - startMs
+  }
+  // Balanced placement also moves addresses between living nodes, where the client's connections still succeed.
+  const ours = await msUntilFound({ balancedPlacement: true })
+  const upstream = await msUntilFound({ upstream: nodeNames(7) })
+  assert.ok(ours < 7000 && upstream > ours, `ours ${ours} ms, upstream ${upstream} ms`)
 })
