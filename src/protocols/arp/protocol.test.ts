@@ -368,7 +368,7 @@ test('frames that are not answered are counted by interface and reason, once', (
   hear(2, new Uint8Array(60))
   hear(2, encodeFrame({ ...decodeFrame(packet(REQUEST, CLIENT, '192.168.1.35', VIP)), destination: CLIENT }))
   assert.deepEqual(ignored(), [
-    ['eth1', { announceIP: 2, notMatchInterface: 1, notRequest: 1 }],
+    ['eth1', { notAnnounced: 2, notMatchInterface: 1, notRequest: 1 }],
     ['eth2', { malformed: 1, ethernetDestination: 1 }],
   ])
   assert.deepEqual(ignored(), [])

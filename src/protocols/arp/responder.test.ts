@@ -79,7 +79,7 @@ const drops: [what: string, frame: Uint8Array, reason: DropReason][] = [
   ['an operation above 255', patch(20, 1), 'notRequest'],
   ['a request to another host', patch(0, 2, 0, 0, 0, 0, 9), 'ethernetDestination'],
   ['a request to a multicast group', patch(0, 1, 0, 0x5e, 0, 0, 1), 'ethernetDestination'],
-  ['a request for an address that is not announced', patch(41, 0xff), 'announceIP'],
+  ['a request for an address that is not announced', patch(41, 0xff), 'notAnnounced'],
   ['a request for an address announced elsewhere', patch(41, 0xf1), 'notMatchInterface'],
   ['another frame type', patch(12, 0x86, 0xdd), 'malformed'],
   ['another hardware type', patch(15, 32), 'malformed'],
@@ -123,7 +123,7 @@ function plainAnswer(bytes: Uint8Array): Uint8Array | DropReason {
     if (operation !== REQUEST) return 'notRequest'
     if (frame.destination !== BROADCAST && frame.destination !== MAC) return 'ethernetDestination'
     const claim = claims.get(Number(targetIp.value) | 0)
-    if (claim === undefined) return 'announceIP'
+    if (claim === undefined) return 'notAnnounced'
     if (claim.interfaces !== 'all' && !claim.interfaces.has('eth0')) return 'notMatchInterface'
     const packet = { operation: REPLY, senderMac: MAC, senderIp: targetIp, targetMac: senderMac, targetIp: senderIp }
     return encodeFrame({ destination: senderMac, source: MAC, etherType: ETHERTYPE_ARP, payload: encodeArp(packet) })

@@ -26,7 +26,7 @@ export type DropReason =
   /** Neither broadcast nor this interface's MAC: code 6. */
   | 'ethernetDestination'
   /** This node does not announce the address: code 7. */
-  | 'announceIP'
+  | 'notAnnounced'
   /** Announced, but not on this interface: code 8. */
   | 'notMatchInterface'
 
@@ -49,7 +49,7 @@ export function answer(
   if (frame[at + 6] !== 0 || frame[at + 7] !== REQUEST) return 'notRequest'
   if (!isBroadcast(frame) && !sameMac(frame, 0, on.mac)) return 'ethernetDestination'
   const address = addresses.get(int32(frame, at + TARGET_IP))
-  if (address === undefined) return 'announceIP'
+  if (address === undefined) return 'notAnnounced'
   if (!matches(address, on.name)) return 'notMatchInterface'
   writeReply(frame, at, on.mac, reply)
   return 'answer'

@@ -93,7 +93,7 @@ const DROPS: Record<NdpDropReason, Uint8Array> = {
   notSolicitation: frame({ message: { kind: 'advertisement' } }),
   noSourceLinkLayer: frame({ message: { linkLayer: undefined } }),
   ethernetDestination: frame({ to: '02:00:00:00:00:09' as Mac }),
-  announceIP: frame({ message: { target: ip('2001:db8::11') } }),
+  notAnnounced: frame({ message: { target: ip('2001:db8::11') } }),
   notMatchInterface: frame({ message: { target: ip('2001:db8::10') } }),
 }
 for (const [reason, bytes] of Object.entries(DROPS))

@@ -85,7 +85,7 @@ const cases: [what: string, change: Change, answer: string][] = [
     { source: '::', destination: ALL_NODES, message: { linkLayer: undefined } },
     'invalidProbe',
   ],
-  ['one for an address that is not announced', { message: { target: ip('2001:db8::11') } }, 'announceIP'],
+  ['one for an address that is not announced', { message: { target: ip('2001:db8::11') } }, 'notAnnounced'],
   ['one for an address announced elsewhere', { message: { target: ip('2001:db8::10') } }, 'notMatchInterface'],
   ['one in a frame to another host', { to: '02:00:00:00:00:09' as Mac }, 'ethernetDestination'],
   ['an advertisement', { message: { kind: 'advertisement' } }, 'notSolicitation'],

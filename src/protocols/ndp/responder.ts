@@ -25,7 +25,7 @@ export type NdpDropReason =
   /** Neither a group nor this interface's MAC. */
   | 'ethernetDestination'
   /** This node does not announce the address: code 7. */
-  | 'announceIP'
+  | 'notAnnounced'
   /** Announced, but not on this interface: code 8. */
   | 'notMatchInterface'
 
@@ -62,7 +62,7 @@ export function answerNdp(
   if (!frame.destination.startsWith('33:33:') && frame.destination !== macFromBytes(on.mac))
     return 'ethernetDestination'
   const address = addresses.get(message.target)
-  if (address === undefined) return 'announceIP'
+  if (address === undefined) return 'notAnnounced'
   if (!matches(address, on.name)) return 'notMatchInterface'
   // Duplicate address detection is answered to all nodes (RFC 4862 section 5.4.3).
   if (source === UNSPECIFIED) return isProbe(packet) ? gratuitousNdp(message.target, on) : 'invalidProbe'

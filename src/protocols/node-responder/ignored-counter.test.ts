@@ -9,7 +9,7 @@ const key = (name: string, reason: string) =>
 test('ignored frames are counted until their interface is removed', () => {
   const metrics = new FakeMetrics()
   const counter = new IgnoredCounter(metrics)
-  const reasons = new Map([['announceIP', 2]])
+  const reasons = new Map([['notAnnounced', 2]])
   counter.add([{ interface: 'eth0', reasons }])
   counter.add([
     { interface: 'eth0', reasons: new Map([...reasons, ['malformed', 1]]) },

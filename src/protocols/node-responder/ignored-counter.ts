@@ -1,6 +1,9 @@
 import { type Counter, LAYER2_METRICS, type Metrics } from '../../ports/index.ts'
 import type { Ignored } from '../responder/index.ts'
 
+/** Users' dashboards and alerts select by the label, so it keeps its released value. */
+const labelOf = (reason: string) => (reason === 'notAnnounced' ? 'announceIP' : reason)
+
 /** Counts frames that were not answered, by reason. The series end with their interface. */
 export class IgnoredCounter {
   readonly #counter: Counter
@@ -16,7 +19,7 @@ export class IgnoredCounter {
       this.#reasons.set(name, known)
       for (const [reason, count] of reasons) {
         known.add(reason)
-        this.#counter.inc({ interface: name, reason }, count)
+        this.#counter.inc({ interface: name, reason: labelOf(reason) }, count)
       }
     }
   }
@@ -25,7 +28,7 @@ export class IgnoredCounter {
     for (const [name, reasons] of this.#reasons) {
       if (interfaces.has(name)) continue
       this.#reasons.delete(name)
-      for (const reason of reasons) this.#counter.remove({ interface: name, reason })
+      for (const reason of reasons) this.#counter.remove({ interface: name, reason: labelOf(reason) })
     }
   }
 }

@@ -36,7 +36,7 @@ export class Receiver<K, L extends Link> {
     if (isUnicast(frame)) query.receive(frame, length)
     const { givenUp } = takeovers
     let verdict = protocol.answer(frame, length, on, addresses)
-    if (verdict === 'announceIP' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
+    if (verdict === 'notAnnounced' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
     if (verdict === 'answer' && !this.#quota.take(frame)) verdict = 'rateLimited'
     const isAnswered = verdict === 'answer'
     // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
