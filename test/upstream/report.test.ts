@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { failuresOf, toleratedOf } from './report.ts'
-import { type EventResult, type Measurement, type Outage, outagesOf, type Phase } from './results.ts'
+import { type EventResult, type Measurement, OPEN_CONNECTIONS, type Outage, outagesOf, type Phase } from './results.ts'
 import { rowsOf } from './table.ts'
 
 /** An outage in which every nth connection fails. */
@@ -104,12 +104,17 @@ test('resets when a node returns fail the test if upstream has none', () => {
   assert.match(failuresOf({ cluster: 'workers', event: 'hang', phases }).join(), /hang, return .* were reset/)
 })
 
+/** With policy Cluster, up to half of the connections may hang in any event. */
+const CLUSTER_RESET = { ...RESET, policy: 'Cluster' } as const
+const CLUSTER_HUNG = { policy: 'Cluster', open: { reset: 0, hung: OPEN_CONNECTIONS } } as const
+
 const STALLS: [name: string, where: string, upstream: object, ours: Partial<Measurement>, fails: boolean][] = [
   ['in a return with iptables, where upstream resets', 'two-nodes return', RESET, {}, false],
   ['in a return with iptables, where upstream loses nothing', 'two-nodes return', KEPT, {}, true],
   ['in a return with nftables', 'workers return', RESET, {}, true],
   ['in a failover with iptables', 'two-nodes event', RESET, {}, true],
   ['with `ha` in a return with iptables', 'two-nodes return', RESET, { installation: 'ha' }, true],
+  ['with policy Cluster in a return with iptables', 'two-nodes return', CLUSTER_RESET, CLUSTER_HUNG, true],
 ]
 
 for (const [name, where, upstream, ours, fails] of STALLS)
@@ -117,7 +122,7 @@ for (const [name, where, upstream, ours, fails] of STALLS)
     const [cluster = '', phaseName] = where.split(' ')
     const [phase] = resultOf(upstream, { ...HUNG, ...ours }).phases
     const result = { cluster, event: 'power-loss', phases: [{ ...phase!, name: phaseName as Phase['name'] }] }
-    assert.match(failuresOf(result).join(), fails ? /5 open connections hang/ : /^$/)
+    assert.match(failuresOf(result).join(), fails ? /\d+ open connections hang/ : /^$/)
   })
 
 test('after the boot of a single node, up to 5 s more are tolerated', () => {

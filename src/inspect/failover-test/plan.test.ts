@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../core/ip/index.ts'
-import { EXCLUDE_LABEL } from '../../core/kubernetes/service.ts'
+import { EXCLUDE_LABEL, FORMER_IPS_ANNOTATION } from '../../core/kubernetes/service.ts'
 import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
 import { anObject, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { NotTested } from '../failed.ts'
@@ -123,6 +123,16 @@ const PENDING = anObject(
   { spec: { type: 'LoadBalancer', clusterIP: '10.96.0.2' } },
   { annotations: { 'controller.metallb.io/last-ips': 'default/shop=10.1.0.1' } },
 )
+const MOVED = anObject(
+  'v1',
+  'Service',
+  'shop',
+  {
+    spec: { type: 'LoadBalancer', clusterIP: '10.96.0.2' },
+    status: { loadBalancer: { ingress: [{ ip: '10.0.0.9' }] } },
+  },
+  { annotations: { [FORMER_IPS_ANNOTATION]: 'default/shop=10.1.0.1' } },
+)
 const OWN_ADDRESS = anObject('v1', 'Node', 'n4', {
   status: { addresses: [{ type: 'InternalIP', address: '10.1.0.1' }] },
 })
@@ -150,6 +160,10 @@ const refusals: [Partial<Sketch>, Partial<TestRequest>, RegExp][] = [
 for (const [sketch, request, message] of refusals)
   test(`the test is refused: ${message.source}`, () =>
     assert.throws(() => planOf(sketch, request), { constructor: NotTested, message }))
+
+test('the former address of a Service that now has another one is not taken', () => {
+  assert.throws(() => planOf({ objects: [SINGLE, MOVED] }, { pool: 'other' }), /10.1.0.1, which a Service has had/)
+})
 
 test('a remembered address is also refused if the controller chooses it against the prediction', () => {
   const { requireSafe } = planOf({ objects: [SINGLE, PENDING] })

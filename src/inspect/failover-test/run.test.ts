@@ -16,6 +16,8 @@ interface Network {
   readonly nodes?: readonly string[]
   /** Packets for these nodes are lost. */
   readonly unreachable?: readonly string[]
+  /** Every second connection to these nodes is lost, as when one of two paths is broken. */
+  readonly halfReachable?: readonly string[]
   /** For how long the client goes on sending to the former node. */
   readonly lagMs?: number
   readonly keepsConnections?: boolean
@@ -32,7 +34,7 @@ const FIRST_RETRANSMISSION_MS = 200
 
 /** Kubernetes and a network in which the address follows the oldest endpoint. */
 function aWorld(network: Network = {}) {
-  const { nodes = ['n1', 'n2', 'n3'], unreachable = [], lagMs = 0, withoutImage = [] } = network
+  const { nodes = ['n1', 'n2', 'n3'], unreachable = [], halfReachable = [], lagMs = 0, withoutImage = [] } = network
   const [kube, clock] = [new FakeKube(), new FakeClock()]
   const ref = { namespace: 'default', name: NAME }
   const endpoints = new Set<string>()
@@ -57,11 +59,13 @@ function aWorld(network: Network = {}) {
   })
 
   let openStreams = 0
+  let attempts = 0
+  const isLost = (node: string) => unreachable.includes(node) || (halfReachable.includes(node) && ++attempts % 2 === 0)
   function connect(_: unknown, events: StreamEvents) {
     const node = route
     let isOpen = true
     const later = (event: () => void) => clock.after(1, () => isOpen && event())
-    if (node !== undefined && endpoints.has(node) && !unreachable.includes(node)) later(events.connected)
+    if (node !== undefined && endpoints.has(node) && !isLost(node)) later(events.connected)
     const answer = (pauseMs = FIRST_RETRANSMISSION_MS) => {
       if (!isOpen) return
       if (!endpoints.has(route ?? '')) clock.after(pauseMs, () => answer(2 * pauseMs))
@@ -150,7 +154,13 @@ const cases: [string, Network, rows: string[], verdict: RegExp][] = [
     /^fail .* n1\./,
   ],
   ['the second is', { unreachable: ['n2'] }, ['n1 pass n3', 'n2 fail n1', 'n3 pass n1'], /^fail .* n2\./],
-  ['the last is', { unreachable: ['n3'] }, ['n1 pass n2', 'n2 pass n1', 'n3 fail n1'], /^fail .* n3\./],
+  [
+    'the second answers every other connection',
+    { halfReachable: ['n2'] },
+    ['n1 pass n3', 'n2 fail n1', 'n3 pass n1'],
+    /^fail .* n2\./,
+  ],
+  ['the last is unreachable', { unreachable: ['n3'] }, ['n1 pass n2', 'n2 pass n1', 'n3 fail n1'], /^fail .* n3\./],
   ['clients follow after 8 s', { nodes: ['n1', 'n2'], lagMs: 8000 }, ['n1 unknown -', 'n2 fail n1'], /^fail /],
   ['routers do', { nodes: ['n1', 'n2'], lagMs: 8000, usesBgp: true }, ['n1 pass n2', 'n2 pass n1'], /^pass /],
   ['there is one node', { nodes: ['n1'] }, ['n1 unknown -'], /^unknown .* second node/],
