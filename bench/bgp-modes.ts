@@ -5,7 +5,6 @@
 // longer than in native mode. Needs root, FRR, BIRD and frr-k8s. Run: npm run bench -- bgp-modes [CHANGES [MODE …]]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Informers } from '../src/adapters/kube/index.ts'
 import { systemClock as clock } from '../src/adapters/system/clock.ts'
@@ -48,16 +47,11 @@ function nativeMode(): Promise<Outcome[]> {
 
 async function frrMode(): Promise<Outcome[]> {
   const pod = new FrrPod(netnsOf(NAME, 'node1'))
-  const speakerEnv = {
-    METALLB_BGP_TYPE: 'frr',
-    FRR_CONFIG_FILE: join(pod.volume, 'frr.conf'),
-    FRR_RELOADER_PID_FILE: join(pod.volume, 'reloader.pid'),
-  }
   const start = async () => {
     await pod.start()
     return () => pod.stop()
   }
-  return campaign({ speakerEnv }, start, changes)
+  return campaign({ speakerEnv: pod.speakerEnv }, start, changes)
 }
 
 /** Each change takes frr-k8s seconds. */

@@ -36,8 +36,7 @@ async function switchToFrr(lab: Lab, pods: FrrPod[]): Promise<void> {
     const pod = new FrrPod(netns)
     pods.push(pod)
     await pod.start()
-    const files = { FRR_CONFIG_FILE: `${pod.volume}/frr.conf`, FRR_RELOADER_PID_FILE: `${pod.volume}/reloader.pid` }
-    await lab.restartSpeaker(name, { METALLB_BGP_TYPE: 'frr', ...files })
+    await lab.restartSpeaker(name, pod.speakerEnv)
   })
   await Promise.all(switching)
 }

@@ -77,6 +77,15 @@ export class FrrPod {
     if (this.#reloader) await killed([this.#reloader])
   }
 
+  /** The environment of a speaker that uses this FRR. */
+  get speakerEnv(): Record<string, string> {
+    return {
+      METALLB_BGP_TYPE: 'frr',
+      FRR_CONFIG_FILE: join(this.volume, 'frr.conf'),
+      FRR_RELOADER_PID_FILE: join(this.volume, 'reloader.pid'),
+    }
+  }
+
   /** What the reloader has printed. */
   get log(): string {
     return this.#log

@@ -216,9 +216,15 @@ export class FrrWriter {
   }
 
   #logFailure(result: FrrResult): void {
-    const output = maskOutput(result.output)
-    const error = 'reload failure'
-    this.#options.log.error({ op: 'reload-validate', error, cause: 'frr reload failed', status: 'failure', output })
+    this.#options.log.error({
+      op: 'reload-validate',
+      error: 'reload failure',
+      cause: 'frr reload failed',
+      status: 'failure',
+      output: maskOutput(result.output),
+      // Upstream's troubleshooting guide tells users to search for "reload error".
+      msg: 'reload error: FRR has not applied the configuration',
+    })
   }
 
   /** FRR has started again, or has another configuration now than it had. */
