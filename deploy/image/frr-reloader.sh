@@ -33,7 +33,6 @@ reasons() {
   sed -e "/^[0-9-]* [0-9:,]* /d; /^[[ ]'/d; /^vtysh (exec file)/d; /^ *$/d" -e 's/^line [0-9]*: //' "$1" |
     awk '!seen[$0]++' | head -n 10 | redacted
 }
-now() { printf '%(%s)T' -1; }
 
 # publish FILE: puts FILE.new in its place at once, so that no reader sees half of it.
 publish() { mv "$volume/$1.new" "$volume/$1"; }
@@ -46,11 +45,11 @@ finish() {
   esac
   reports=$((reports + 1))
   {
-    echo "$1 $2 $(now).$$.$reports"
+    printf '%s %s %(%s)T.%s.%s\n' "$1" "$2" -1 $$ "$reports"
     [ "$2" = success ] || { reasons "$work/said" && vtysh -c 'show version' | sed -n '1s/^FRRouting \([^ ]*\).*/(FRR \1)/p'; }
   } >"$volume/.report.new"
   publish .report
-  printf '%s %s' "$(now)" "${2/refused/failure}" >"$volume/.status.new"
+  printf '%(%s)T %s' -1 "${2/refused/failure}" >"$volume/.status.new"
   publish .status
 }
 
@@ -135,13 +134,13 @@ reload() {
     ask 'write memory' # a restarted FRR starts from its own file
     return
   fi
-  start="$(now)"
+  start="$SECONDS"
   cp "$conf" "$work/frr.conf" || return
   read -r sum _ < <(sha256sum "$work/frr.conf")
   echo "Checking the configuration file syntax"
   if ! is_valid; then
     redacted <"$work/said"
-    echo "Syntax error spotted: aborting.. $(($(now) - start)) seconds"
+    echo "Syntax error spotted: aborting.. $((SECONDS - start)) seconds"
     finish "$sum" refused
     return
   fi
@@ -150,7 +149,7 @@ reload() {
   # left to do, and the next attempt succeeds.
   if ! apply && ! apply; then
     redacted <"$work/said"
-    echo "Failed to fully apply configuration file $(($(now) - start)) seconds"
+    echo "Failed to fully apply configuration file $((SECONDS - start)) seconds"
     finish "$sum" failure
     return
   fi
@@ -158,7 +157,7 @@ reload() {
   # FRR would look at routes with new filters only seconds later.
   open_vtysh
   ask "$(sed -nE 's/^router bgp [0-9]+( vrf [^ ]+)?$/clear bgp\1 * soft out/p' "$work/frr.conf")"
-  echo "FRR reloaded successfully! $(($(now) - start)) seconds"
+  echo "FRR reloaded successfully! $((SECONDS - start)) seconds"
   finish "$sum" success
 }
 
@@ -186,19 +185,43 @@ for family, table in (socket.AF_INET, '/proc/net/udp'), (socket.AF_INET6, '/proc
 END
 }
 
+# pause SECONDS: waits for a line that never comes. Starting `sleep` would cost more than all other work of an idle reloader.
+pause() { read -r -t "$1" <&"$silence" || true; }
+
+# Publishes the sessions, and prints whether FRR has `none`, all are `up`, or some are `down`.
+query_sessions() {
+  local state=down
+  # Without -d vtysh also connects to mgmtd. When it disconnects, FRR 10 loses the change that another vtysh is making.
+  if vtysh -d bgpd -c 'show bgp vrf all neighbors json' >"$volume/.sessions.new"; then
+    grep -q '"bgpState"' "$volume/.sessions.new" && state=up || state=none
+  fi
+  if grep -q '^ *neighbor .* bfd' "$conf"; then
+    vtysh -d bfdd -c 'show bfd peers json' >>"$volume/.sessions.new" || state=down
+  fi
+  ! grep -qE '"bgpState": *"[^E]|"status": *"[^uU]' "$volume/.sessions.new" || state=down
+  publish .sessions
+  echo "$state"
+}
+
+# Each query starts vtysh, which is expensive. It is made within 3 s after a change of the configuration and while a session is
+# down, every 9 s while all are up, and not at all without a neighbor. Only the speaker's status needs it: frr-metrics asks FRR itself.
 watch_sessions() {
-  local has_ports=''
-  while sleep 3 && kill -0 $$; do
+  local has_ports='' state=down pauses=0 report='' queried_report=''
+  while pause 3 && kill -0 $$; do
     if [ -z "$has_ports" ] && [ -S /var/run/frr/bfdd.vty ]; then
       has_ports=1
       take_bfd_ports
     fi
-    # Without -d vtysh also connects to mgmtd. When it disconnects, FRR 10 loses the change that another vtysh is making.
-    {
-      vtysh -d bgpd -c 'show bgp vrf all neighbors json'
-      vtysh -d bfdd -c 'show bfd peers json'
-    } >"$volume/.sessions.new" 2>/dev/null
-    publish .sessions
+    [ ! -f "$volume/.report" ] || read -r report <"$volume/.report"
+    if [ "$report" = "$queried_report" ]; then
+      case "$state" in
+        none) continue ;;
+        up) [ $((++pauses)) -ge 3 ] || continue ;;
+      esac
+    fi
+    queried_report="$report"
+    state="$(query_sessions 2>/dev/null)"
+    pauses=0
   done
 }
 
@@ -214,9 +237,16 @@ wake() {
   [ -z "$napping" ] || kill "$napping" 2>/dev/null
 }
 
-# Returns early when a signal comes, also one between the check and the wait.
+# Whether bgpd is another process than the one that was `running`. Sets `daemon` to its ID.
+has_frr_started() {
+  daemon=''
+  [ ! -f "$bgpd_pid" ] || read -r daemon <"$bgpd_pid"
+  [ -n "$daemon" ] && [ "$daemon" != "$running" ]
+}
+
+# Returns when FRR has started or a signal comes, also one between the check and the wait.
 nap() {
-  sleep 2 &
+  while pause 2 && kill -0 $$ && ! has_frr_started; do :; done &
   napping=$!
   [ -n "$wanted" ] || wait "$napping" 2>/dev/null
   kill "$napping" 2>/dev/null
@@ -224,6 +254,8 @@ nap() {
 }
 
 rm -f "$pid_file" "$volume/.report" "$volume/.sessions"
+mkfifo "$work/silence"
+exec {silence}<>"$work/silence"
 watch_sessions &
 watcher=$!
 trap leave TERM INT
@@ -235,9 +267,7 @@ publish reloader.pid
 
 running=''
 while true; do
-  daemon=''
-  [ ! -f "$bgpd_pid" ] || read -r daemon <"$bgpd_pid"
-  if [ -n "$daemon" ] && [ "$daemon" != "$running" ]; then # FRR has started, maybe without our last changes
+  if has_frr_started; then # maybe without our last changes
     running="$daemon"
     applied=''
     [ -f "$conf" ] && wanted=1

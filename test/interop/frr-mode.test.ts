@@ -1,8 +1,9 @@
 /** METALLB_BGP_TYPE=frr: FRR's daemons beside the speaker, the reloader of the image, and a router. */
 import assert from 'node:assert/strict'
-import { rmSync } from 'node:fs'
+import { rmSync, statSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { type TestContext, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { queryFrrDaemon } from '../../src/adapters/system/frr-vty.ts'
 import { frrSeries, liveness, type Query } from '../../src/apps/frr-metrics/answers.ts'
 import type { Peer } from '../../src/core/config/index.ts'
@@ -197,6 +198,21 @@ besideRouter('FRR mode', NETNS, () => {
       )
     })
   }
+
+  test('without a peer the reloader does not query FRR, and a new peer makes it begin', async t => {
+    const { pod, speaker } = await scene(t)
+    const writtenAt = (file: string) => statSync(`${pod.volume}/${file}`, { throwIfNoEntry: false })?.mtimeMs ?? 0
+    speaker.follow([])
+    speaker.protocol.complete()
+    await waitFor(() => pod.log.includes('FRR reloaded successfully'), 'the reload')
+    await waitFor(() => writtenAt('.report') > 0 && writtenAt('.sessions') > writtenAt('.report'), 'a query')
+    await sleep(4000) // that query may have begun before the reload ended, and then another follows
+    const queriedAt = writtenAt('.sessions')
+    await sleep(10_000) // longer than the reloader waits while all sessions are up
+    assert.equal(writtenAt('.sessions'), queriedAt)
+    speaker.follow([PEER])
+    await waitFor(() => speaker.state() === 'established', 'the speaker to know of the session')
+  })
 
   test('a restarted speaker leaves the routes in place until it knows all of them', async t => {
     const { pod, router, speaker } = await scene(t)

@@ -21,7 +21,7 @@ import { SequenceNumbers } from './sequence.ts'
 import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
 import { FrrWriter } from './writer.ts'
 
-/** The reloader polls FRR for its sessions at the same interval. */
+/** The reloader queries FRR for its sessions at most this often. */
 const LOOK_MS = 3000
 
 export interface FrrOptions {
