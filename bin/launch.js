@@ -28,7 +28,7 @@ export async function launch(name) {
   const pinned = `${root}node_modules/node/bin/node${process.platform === 'win32' ? '.exe' : ''}`
   if (!existsSync(pinned)) {
     console.error(
-      `${name} needs Node 24 and this is Node ${process.versions.node}: run 'npm ci' in ${root} to get the pinned one`,
+      `${name} needs Node 24 and this is Node ${process.versions.node}: install it, or run 'npm ci' in ${root}`,
     )
     process.exit(1)
   }

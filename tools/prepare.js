@@ -8,11 +8,18 @@ const { env } = process
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global'
 
 if (isGlobal && env._PACOTE_NO_PREPARE_ !== undefined) removeLinkToClone()
-else if (existsSync('node_modules/esbuild')) node('tools/build.ts', ...process.argv.slice(2))
+else if (existsSync('node_modules/esbuild')) build()
 else {
   // This brings the pinned Node, and ends by running this script again with it.
   const here = ['--global=false', '--location=project', '--prefix=.']
   node(env.npm_execpath, 'ci', ...here, '--include=dev', '--prefer-offline', '--no-audit', '--no-fund')
+}
+
+/** npm runs this with the pinned Node. Where it has none for the platform, it takes the user's own. */
+function build() {
+  if (Number(process.versions.node.split('.')[0]) >= 24) return node('tools/build.ts', ...process.argv.slice(2))
+  console.error('metallb: npm could not fetch the pinned Node 24: install Node.js 24 (https://nodejs.org)')
+  process.exitCode = 1
 }
 
 function node(...args) {

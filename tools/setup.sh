@@ -27,11 +27,16 @@ install_locked() {
 
 install_packages() {
   install_locked .
-  if ! node_modules/node/bin/node --version >/dev/null 2>&1; then
+  # The package is there without its program if the user has turned off npm's install scripts.
+  if [ -d node_modules/node ] && ! node_modules/node/bin/node --version >/dev/null 2>&1; then
     echo "metallb: fetching the pinned Node 24 (npm rebuild node)"
-    npm rebuild node --foreground-scripts --loglevel=error || stop "the npm package 'node' could not fetch Node 24"
+    npm rebuild node --foreground-scripts --loglevel=error || rm -r node_modules/node
   fi
   export PATH="$PWD/node_modules/.bin:$PATH"
+  hash -r
+  # Where npm has no pinned Node for the platform, the user's own will do.
+  has_version 24.0 node --version ||
+    stop "npm could not fetch the pinned Node 24: install Node.js 24 (https://nodejs.org), or try again with npm ci"
 }
 
 # One dead source fails the update, although the others may have all packages. apt names that source.

@@ -7,7 +7,8 @@ import { ARCHITECTURES, RUNTIME } from '../image/layers.ts'
 
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'))
 
-const { node, koffi } = read('package.json').devDependencies
+const { koffi } = read('package.json').devDependencies
+const { node } = read('tools/pinned-node/package.json').optionalDependencies
 const versions = Object.values(ARCHITECTURES).flatMap(cpu => [
   [`@koromix/koffi-linux-${cpu}`, koffi],
   [`node-linux-${cpu}`, node],

@@ -1,9 +1,9 @@
-// Fails while npm has a newer Node.js of the major version in package.json, whose security fixes the images would lack.
+// Fails while npm has a newer Node.js of the pinned major version, whose security fixes the images would lack.
 // It runs weekly, and neither CI nor a release waits for it, because its result changes without a commit.
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 
-const pinned: string = JSON.parse(readFileSync('package.json', 'utf8')).devDependencies.node
+const pinned: string = JSON.parse(readFileSync('tools/pinned-node/package.json', 'utf8')).optionalDependencies.node
 const { status, stdout } = spawnSync('npm', ['view', `node@^${pinned}`, 'version', '--json'], { encoding: 'utf8' })
 if (status !== 0) fail('npm could not list the versions of Node.js, so it is not known whether ours is the newest')
 

@@ -1,7 +1,7 @@
 /** The check that a release has the newest Node.js. A script stands in for npm. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { test } from 'node:test'
@@ -16,7 +16,9 @@ for (const { npm, status, output } of CASES)
   test(`the check of Node.js exits with ${status} if npm does: ${npm}`, t => {
     const cwd = mkdtempSync(join(tmpdir(), 'newest-node-'))
     t.after(() => rmSync(cwd, { recursive: true }))
-    writeFileSync(join(cwd, 'package.json'), JSON.stringify({ devDependencies: { node: '24.9.0' } }))
+    const pinned = join(cwd, 'tools/pinned-node')
+    mkdirSync(pinned, { recursive: true })
+    writeFileSync(join(pinned, 'package.json'), JSON.stringify({ optionalDependencies: { node: '24.9.0' } }))
     writeFileSync(join(cwd, 'npm'), `#!/bin/sh\n${npm}\n`, { mode: 0o755 })
     const result = spawnSync(process.execPath, [resolve('tools/release/newest-node.ts')], {
       cwd,

@@ -17,6 +17,7 @@ import { whyNotInstalled } from '../../framework/skip.ts'
 import { checkInstall } from './install.ts'
 
 const { version, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
+const pinned = JSON.parse(readFileSync('tools/pinned-node/package.json', 'utf8'))
 const URL = 'https://example.com/download'
 const ENV = { PATH: [RELEASE_TOOLS, KUBERNETES, process.env.PATH].join(':'), COSIGN_PASSWORD: 'secret' }
 const PROGRAMS = [DOCKER_REGISTRY, join(RELEASE_TOOLS, 'cosign'), join(KUBERNETES, 'helm'), 'qemu-aarch64']
@@ -54,7 +55,7 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
   test('it shows its steps, and ends with the lines that install it with high availability', () => {
     assert.match(made.stdout, /^building images for amd64 and arm64 … \d+ s$/m)
     const [npm, metallbctl, helm = '', kubectl] = made.stdout.match(/(?<=^ {2})\w.*/gm)?.slice(-4) ?? []
-    assert.equal(npm, `npm install --global ${URL}/metallb-${version}.tgz`)
+    assert.equal(npm, `npm install --global --allow-remote=root ${URL}/metallb-${version}.tgz`)
     assert.equal(metallbctl, 'metallbctl install --addresses RANGE')
     assert.match(helm, /^helm upgrade --install .* --reset-then-reuse-values --set highAvailability=true,frrk8s/)
     assert.equal(kubectl, `kubectl apply -f ${URL}/metallb-native-high-availability.yaml`)
@@ -141,7 +142,7 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
         .join('\n')
     const image = purls('images-arm64')
     assert.ok(image.includes(`pkg:npm/yaml@${devDependencies.yaml}`))
-    assert.ok(image.includes(`pkg:generic/node@${devDependencies.node}`))
+    assert.ok(image.includes(`pkg:generic/node@${pinned.optionalDependencies.node}`))
     assert.match(image, /^pkg:deb\/debian\/libc6@2\.\S+\?arch=arm64&distro=debian-\d+&upstream=glibc$/m)
     assert.doesNotMatch(image, /preact|x64/)
     assert.match(purls('images-amd64'), /koffi-linux-x64/)
