@@ -87,6 +87,8 @@ function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Image
   const folder = near.startsWith('..') ? out : `./${near}`.replace(/\/$/, '')
   const fileNamed = (name: string) => quoted(`${url ?? folder}/${name}`)
   const upload = url ? `\nPut them at ${url}.` : ''
+  // From version 12 on, npm installs from a URL only with this flag.
+  const allowUrl = url ? '--allow-remote=root ' : ''
   const helm = [
     `helm upgrade --install metallb oci://${registry}/${CHART} --version ${version}`,
     ...(isPlainHttp ? ['--plain-http'] : []),
@@ -97,7 +99,7 @@ function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Image
   return `
 Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${folder}.${upload}
 To install it with high availability, with free addresses of your network for RANGE (an upgrade needs none):
-  npm install --global ${fileNamed(`metallb-${version}.tgz`)}
+  npm install --global ${allowUrl}${fileNamed(`metallb-${version}.tgz`)}
   metallbctl install --addresses RANGE
 Each of these lines installs the same without a pool, and upgrades what it has installed:
   ${helm.join(' ')}

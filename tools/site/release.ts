@@ -22,7 +22,7 @@ export const isForUsers = (page: string): boolean => page === 'README.md' || pag
 
 /** In the order in which they apply. A test fails if one no longer finds its text. */
 export function rewritesFor({ registry, url }: Release): Rewrite[] {
-  const installPackage = `npm install --global ${url}/metallb-${VERSION}.tgz`
+  const installPackage = `npm install --global --allow-remote=root ${url}/metallb-${VERSION}.tgz`
   const images = `\`${registry}/controller:${VERSION}\` and \`${registry}/speaker:${VERSION}\``
   return [
     // The README
@@ -34,7 +34,7 @@ export function rewritesFor({ registry, url }: Release): Rewrite[] {
     [/\[push the images\]\(install\.md#images\), and |push the new \[images\]\(install\.md#images\), and /g, ''],
     [/\[Publish a release\]\(install\.md#images\) to your registry, and let /g, 'Let '],
     [/the chart that \[`npm run release`\].*/g, 'the chart of this release.'],
-    [/npm install --global "git\+file.*\n```\n\n.*/g, `${installPackage}\n\`\`\``],
+    [/npm install --global --allow-git=root "git\+file.*\n```\n\n.*/g, `${installPackage}\n\`\`\``],
     // Commands. The guide to installing shows those for a clone beside those for a release.
     [/(?<!^# Install\n[\s\S]*)npm run deploy -- /g, 'metallbctl install '],
     [/(?<=^helm \w+ metallb )deploy\/helm\/metallb/gm, `oci://${registry}/charts/metallb --version ${VERSION}`],

@@ -1,7 +1,7 @@
 /** From a new cluster to a protected address with one command, and without a registry. */
 import assert from 'node:assert/strict'
-import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { IMPORT_SELECTOR } from '../../../src/install/temporary-pods.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
@@ -97,7 +97,6 @@ describe('npm run deploy', () => {
   test('the step of first-steps.md that follows leads to a Service that answers', async () => {
     const [, service] = readFileSync(FIRST_STEPS, 'utf8').match(/```yaml file=web.yaml\n(.*?)```/s)!
     writeFileSync(join(dir, 'web.yaml'), service!)
-    symlinkSync(resolve('examples'), join(dir, 'examples'))
     const output = await shell([`cd ${dir}`, ...commandsOf(FIRST_STEPS, '3. A Service')].join('\n'))
     assert.match(output, /client=/)
   })

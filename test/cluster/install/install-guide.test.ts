@@ -16,6 +16,7 @@ import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import { needsUpstream, newestUpstream } from '../../framework/upstream-files.ts'
 import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { writeUpstreamChart } from '../shared/upstream-release.ts'
+import { removeAsGuideSays } from './deploy-command.ts'
 
 const INSTALL = 'docs/guide/install.md'
 const SWITCH = 'docs/guide/switch.md'
@@ -73,7 +74,8 @@ describe('the installation guide', () => {
     const route = `${await addressesOf('web')}/32`
     await hasRoutes(frr, route)
 
-    for (const title of ['Back up the configuration', 'Remove MetalLB']) await follow(UPGRADING, title)
+    await follow(UPGRADING, 'Back up the configuration')
+    await removeAsGuideSays()
     await hasRoutes(frr)
     const secrets = await run(`jq -r 'select(.kind == "Secret").metadata.name' configuration.json`)
     assert.equal(secrets, 'tor-password', "the installation's own Secrets are not saved")

@@ -1,6 +1,6 @@
 /** What `npm run release` has made and printed, used by somebody who has no checkout. */
 import assert from 'node:assert/strict'
-import { cpSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, relative, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, pods } from '../../../src/api/index.ts'
@@ -10,6 +10,7 @@ import {
   apply,
   dir,
   emptyCluster,
+  globalObjects,
   kube,
   kubectl,
   NAMESPACE as namespace,
@@ -18,10 +19,12 @@ import {
   rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
+import { scriptsIn } from '../../framework/kubernetes/installation.ts'
 import { CLONE, printedLine, readPublished } from '../../framework/kubernetes/setup/published.ts'
 import { cloneOf, LAST_WITHOUT_INSTALL, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { KUBERNETES, OLDEST_NODE } from '../../framework/programs.ts'
 import { Load } from '../../framework/traffic/load.ts'
+import { until } from '../../framework/until.ts'
 import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { withReleaseRegistry } from '../shared/release-registry.ts'
 import { prepareNodes } from './deploy-command.ts'
@@ -34,7 +37,7 @@ const HOME = join(dir, 'user')
 const FILES = relative(CLONE, release.folder)
 
 /** Runs a command as the user: with the oldest Node.js, and with an empty folder in place of the checkout. */
-async function asUser(command: string): Promise<void> {
+async function asUser(command: string): Promise<string> {
   const env = {
     PATH: [join(HOME, 'bin'), dirname(OLDEST_NODE), KUBERNETES, process.env.PATH].join(delimiter),
     npm_config_prefix: HOME,
@@ -43,6 +46,14 @@ async function asUser(command: string): Promise<void> {
   const script = `cd "$1"; mount -t tmpfs none "$0"; ${command}`
   const output = await must(['unshare', '--mount', 'sh', '-ec', script, resolve(), HOME], { env, timeoutMs: 900_000 })
   console.log(`$ ${command}\n${output}`)
+  return output
+}
+
+/** Runs one script of the guide's section on removal. */
+async function removeAsUser(word: string): Promise<void> {
+  const scripts = scriptsIn(await asUser('metallbctl docs upgrading remove-metallb'))
+  await asUser(scripts.find(script => script.includes(word))!)
+  await until(async () => (await globalObjects()).length === 0, 'all objects of MetalLB to go')
 }
 
 /** The containers of all workloads, each as its image and its arguments, by their names. */
@@ -73,11 +84,30 @@ before(async () => {
   await asUser(printedLine(release, 'npm'))
 })
 
-test('metallbctl installs from the archive, while no registry runs', async () => {
-  const archive = `${FILES}/metallb-images-${release.version}.tar`
-  await asUser(`metallbctl install --addresses ${SERVICE_RANGE} --images ${archive} --yes`)
+test("the package's manual leads to a Service and to a clean removal, while no registry runs", async () => {
+  const guide = (await asUser('metallbctl docs install install-from-a-release'))
+    .replace('https://example.com/metallb-ts', `./${FILES}`)
+    .replace('metallb-images', `${FILES}/metallb-images`)
+    .replaceAll('VERSION', release.version)
+    .replaceAll('192.168.1.240-250', `${SERVICE_RANGE} --yes`)
+  const [fromRegistry = '', fromArchive = ''] = scriptsIn(guide)
+  const [installPackage = ''] = fromRegistry.split('\nmetallbctl ')
+  const installed = await asUser(`npm uninstall --global metallb\n${installPackage}\n${fromArchive}`)
   await assertRunsFrom('metallb.invalid')
-  await assertServiceAnswers()
+
+  const firstService = await asUser(installed.match(/metallbctl docs first-steps [\w-]+/)![0])
+  const [, name, yaml] = firstService.match(/```yaml file=(\S+)\n(.*?)```/s)!
+  writeFileSync(join(HOME, name!), yaml!)
+  assert.match(await asUser(scriptsIn(firstService).join('')), /client=/)
+
+  await asUser(`kubectl delete -f ${name}`)
+  await removeAsUser('helm uninstall')
+})
+
+test("the package's manual removes all of a release's manifests", async () => {
+  await emptyCluster()
+  await asUser(printedLine(release, 'kubectl'))
+  await removeAsUser('clusterroles')
 })
 
 describe('with the registry of the release', () => {

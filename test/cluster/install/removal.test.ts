@@ -12,8 +12,9 @@ import {
   emptyCluster,
   globalObjects,
   kubectl,
+  shell,
 } from '../../framework/kubernetes/cluster.ts'
-import { metallbResource } from '../../framework/kubernetes/installation.ts'
+import { commandsOf, metallbResource } from '../../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import { until } from '../../framework/until.ts'
 import { LAYER_2, serviceYaml } from '../../framework/workloads/index.ts'
@@ -63,12 +64,39 @@ test('without a controller every object can be deleted by itself', async () => {
   assert.equal(await kubectl('get', 'bfdprofiles,bgppeers,ipaddresspools', '-o', 'name'), '')
 })
 
+async function installByOperator(): Promise<void> {
+  await emptyCluster()
+  await kubectl('apply', '-k', 'deploy/operator')
+  await apply(metallbResource())
+  await until(async () => (await globalObjects()).some(name => name.startsWith('validatingwebhook')), 'MetalLB')
+}
+
 for (const [name, order] of Object.entries(ORDERS))
   test(`the operator is deleted while MetalLB is installed: ${name}`, async () => {
-    await emptyCluster()
-    await kubectl('apply', '-k', 'deploy/operator')
-    await apply(metallbResource())
-    await until(async () => (await globalObjects()).some(name => name.startsWith('validatingwebhook')), 'MetalLB')
+    await installByOperator()
     await remove(order(manifest('operator')))
     await nothingIsLeft()
   })
+
+const [, BY_GUIDE = ''] = commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')
+/** The guide says to repeat its last two commands with these names. */
+const FOR_FRR_K8S = BY_GUIDE.split('\n')
+  .slice(-3)
+  .join('\n')
+  .replace('app=metallb', 'app=frr-k8s')
+  .replace('group=metallb.io', 'group=frrk8s.metallb.io')
+
+test("the guide's commands remove the operator and what it has installed", async () => {
+  await installByOperator()
+  await configure(CONFIGURATION)
+  await shell(BY_GUIDE + FOR_FRR_K8S)
+  await nothingIsLeft()
+})
+
+test("the guide's commands remove the flavour with frr-k8s", async () => {
+  await emptyCluster()
+  await kubectl('apply', '-k', 'deploy/frr-k8s')
+  await configure(CONFIGURATION)
+  await shell(BY_GUIDE + FOR_FRR_K8S)
+  await nothingIsLeft()
+})

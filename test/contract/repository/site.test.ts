@@ -22,8 +22,8 @@ test('no page has an example in place of a name, or asks for images', () => {
 })
 
 test("the commands name the release's package, chart and manifests", () => {
-  const first = `npm install --global https://files.test/lb/metallb-${VERSION}.tgz\nmetallbctl install --addresses`
-  assert.ok(onSite('README.md').includes(first))
+  const first = `npm install --global --allow-remote=root https://files.test/lb/metallb-${VERSION}.tgz`
+  assert.ok(onSite('README.md').includes(`${first}\nmetallbctl install --addresses`))
   const guide = onSite('docs/guide/install.md')
   assert.ok(guide.includes(`helm install metallb oci://images.test/lb/charts/metallb --version ${VERSION} `))
   assert.ok(guide.includes('kubectl apply -f https://files.test/lb/metallb-native'))

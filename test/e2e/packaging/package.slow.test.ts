@@ -3,7 +3,10 @@
  * supports.
  */
 import assert from 'node:assert/strict'
-import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, type Output, run, tearDown } from '../../../src/lab/index.ts'
@@ -21,6 +24,9 @@ const NODES: Readonly<Record<string, string>> = {
   24: dirname(process.execPath),
 }
 
+/** From this version on, npm installs from a URL or from git only with a flag. */
+const NPM_12 = resolve('build/nodes/node_modules/npm/bin/npm-cli.js')
+
 const FILES = `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
@@ -36,6 +42,12 @@ kind: Service
 metadata: { name: web }
 spec: { type: LoadBalancer, ports: [{ port: 80 }] }
 `
+
+/** The line of the guide that installs the package from this kind of source. */
+function guideLine(source: string): string {
+  const lines = readFileSync('docs/guide/install.md', 'utf8').replaceAll('\\\n', '').split('\n')
+  return lines.find(line => line.startsWith('npm install --global') && line.includes(source))!
+}
 
 describe('the npm package', { skip: whyNoLab() }, () => {
   const dir = mkdtempSync('/tmp/metallb-package-')
@@ -58,7 +70,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
     mkdirSync(elsewhere)
     writeFileSync(join(elsewhere, 'first.yaml'), FILES)
     const node22 = `node-22@npm:node-linux-${process.arch}@22.12.0`
-    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', node22])
+    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', node22, 'npm@12'])
     await must(['npm', 'pack', '--silent', `--pack-destination=${dir}`])
     await must(['npm', 'install', '--silent', `--prefix=${dir}`, ...globSync(join(dir, '*.tgz'))])
   })
@@ -95,12 +107,29 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   test('the oldest Node installs the last commit globally from git', async () => {
     const prefix = join(dir, 'global#1') // as a Windows path, this one is no URL
     const env = { PATH: [NODES[20], process.env.PATH].join(delimiter) }
-    const install = ['npm', 'install', '--global', `--prefix=${prefix}`, '--prefer-offline', `git+file://${resolve()}`]
-    await must(['env', `--chdir=${elsewhere}`, ...install], { env, timeoutMs: 900_000 })
+    await must(['sh', '-c', `${guideLine('git+file')} --prefix='${prefix}' --prefer-offline`], {
+      env,
+      timeoutMs: 900_000,
+    })
     const { stdout, stderr } = await use('20', [join(prefix, 'bin/metallbctl'), 'version'])
     assert.ok(stdout.includes(`(commit ${(await must(['git', 'rev-parse', 'HEAD'])).trim()}`), stdout + stderr)
     assert.equal(globSync('lib/node_modules/metallb/node_modules/@koromix/*', { cwd: prefix }).length, 1)
     await checkInstallOf('20', join(prefix, 'bin/metallbctl'))
+  })
+
+  test("npm 12 accepts the guide's lines for a release and for a clone", async t => {
+    const [tarball] = globSync(join(dir, '*.tgz'))
+    const server = createServer((_, response) => response.end(readFileSync(tarball!))).listen(0, '127.0.0.1')
+    t.after(() => server.close())
+    await once(server, 'listening')
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const lines = { release: guideLine('https:').replace('https://example.com', url), clone: guideLine('git+file') }
+    for (const [name, line] of Object.entries(lines)) {
+      const prefix = join(dir, name)
+      const script = `${line.replace('npm', `node ${NPM_12}`)} --prefix=${prefix} --prefer-offline --noproxy=127.0.0.1`
+      await must(['sh', '-c', script], { timeoutMs: 900_000 })
+      assert.match(await must([join(prefix, 'bin/metallbctl'), 'version']), /^metallbctl version/)
+    }
   })
 
   test('metallbctl is also a single file, which works under any name', async () => {

@@ -102,7 +102,11 @@ export async function imagesOf(component: string): Promise<string[]> {
 /** The shell examples in a section of a page. */
 export function commandsOf(page: string, title: string): string[] {
   const section = readFileSync(page, 'utf8').split(`\n## ${title}\n`)[1]?.split('\n## ')[0] ?? ''
-  return [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
+  return scriptsIn(section)
+}
+
+export function scriptsIn(markdown: string): string[] {
+  return [...markdown.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
 }
 
 /** Runs the guide's commands. The images are on the nodes already, so of a release only the manifests are made. */
