@@ -61,9 +61,11 @@ export function ofType<T extends KubeObject>({ kind }: ResourceType<T>, objects:
   return objects.filter((object): object is T => object.kind === kind)
 }
 
-/** The objects in Helm's output. */
-export const parseManifests = (text: string): KubeObject[] =>
-  parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
+/** The objects in Helm's output. A chart may also have lists of objects. */
+export function parseManifests(text: string): KubeObject[] {
+  const documents = parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
+  return documents.flatMap(document => document.items ?? document)
+}
 
 /** A Pod that has ended holds nothing of its node. */
 export const isActive = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
