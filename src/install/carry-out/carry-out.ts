@@ -1,84 +1,21 @@
-/** Carries out the plan. Each step can be repeated, so another run continues after a failure. */
+/** Makes the change, and checks its result. Each step can be repeated, so another run continues after a failure. */
 import { ipAddressPools } from '../../api/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { Interrupted, sleep } from '../../ports/index.ts'
+import { Interrupted } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
-import { type Finding, formatFinding, requireNoError, withSkipped } from '../finding.ts'
-import { type DeployedImages, hostOf, IMAGES, PULL_SECRET, referenceOf, referencesOf } from '../images.ts'
-import { architecturesOf, belongsTo, containersOf, type Pod, type Workload } from '../objects.ts'
-import { type Change, checkPods, DEFAULT_POOL, type HelmAction, type KubectlAction, type Plan } from '../plan/index.ts'
-import { tryPods } from '../read/index.ts'
+import { type DeployedImages, referencesOf } from '../images.ts'
+import { belongsTo, containersOf, type Pod, type Workload } from '../objects.ts'
+import { type Change, DEFAULT_POOL, type HelmAction, type KubectlAction, type Plan } from '../plan/index.ts'
 import type { Host, Request } from '../request.ts'
-import { isComponent, isWorkload } from '../running.ts'
-import { pullTestPod } from '../temporary-pods.ts'
+import { isWorkload } from '../running.ts'
 import { failuresIn, readBaseline } from './baseline.ts'
 import { closingCheck } from './closing-check.ts'
-import { importImages } from './import.ts'
 import { rethrowWithJobLog } from './job-log.ts'
-import { testPull } from './pull-test.ts'
 import { waitForRollout } from './rollout.ts'
 import { CannotHeal, StuckPods } from './stuck-pods.ts'
-import { removeTemporaryPods } from './temporary-pods.ts'
 import { watched } from './watch.ts'
 
 const POD_CHECK_INTERVAL_MS = 2000
-
-/** Adds what it makes to `made`, for the message after a failure. */
-export async function deliverImages(host: Host, request: Request, plan: Plan, made: string[]): Promise<DeployedImages> {
-  const { delivery, change, pullTestNode } = plan
-  const { importImage, wantsPullSecret } = request.options
-  const cluster = new Cluster(host.programs, plan.place)
-  const { registry } = delivery.images
-  const tag = (await host.images?.prepare(architecturesOf(plan.nodes))) ?? delivery.images.tag
-  const images = { registry, tag }
-
-  if (plan.needsNamespace) {
-    made.push(`the namespace ${cluster.namespace}`)
-    await prepareNamespace(host, cluster)
-    // Only now can the API server answer for the Pods.
-    const trials = await tryPods(cluster, { objects: change?.objects ?? [], running: [], delivery, importImage })
-    judge(host, request, plan, checkPods(trials, { isNamespacePrepared: true }))
-  }
-  if (plan.leftPods.length > 0) await removeTemporaryPods(host, cluster, plan.leftPods)
-  if (registry !== undefined && wantsPullSecret) {
-    made.push(`the Secret ${PULL_SECRET}`)
-    await cluster.apply({
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: PULL_SECRET },
-      type: 'kubernetes.io/dockerconfigjson',
-      data: { '.dockerconfigjson': await host.registries.dockerConfigFor(hostOf(registry)) },
-    })
-  }
-
-  if (delivery.importNodes.length > 0) {
-    made.push(`the images ${tag} on the nodes`)
-    const settings = { tag, installedTag: delivery.installed?.tag, importImage, ctrScript: request.product.ctrScript }
-    await importImages(host, cluster, delivery.importNodes, settings)
-  }
-  if (delivery.method === 'push') {
-    made.push(`the images ${tag} in ${registry}`)
-    for (const name of IMAGES)
-      await host.terminal.step(`pushing ${referenceOf(name, images)}`, () => host.images!.push(name, registry!, tag))
-  }
-  const speakers = change?.objects.filter(isWorkload).find(workload => isComponent(workload, 'speaker'))
-  if (pullTestNode && speakers) {
-    const pod = pullTestPod(pullTestNode, referencesOf(images), speakers)
-    const findings = await host.terminal.step(`pulling the images on ${pullTestNode}`, () =>
-      testPull(host, cluster, pod),
-    )
-    judge(host, request, plan, findings)
-  }
-  return images
-}
-
-/** Prints the findings that the plan did not have, and throws if one is an error. */
-function judge({ terminal }: Host, { options }: Request, plan: Plan, found: readonly Finding[]): void {
-  const findings = withSkipped(options.skippedChecks, found)
-  const printed = plan.findings.map(formatFinding)
-  for (const line of findings.map(formatFinding)) if (!printed.includes(line)) terminal.print(line)
-  requireNoError(findings)
-}
 
 /** For a run that has nothing to do. It fails at no problem, because it has caused none. */
 export async function checkUnchanged(host: Host, { options }: Request, plan: Plan): Promise<void> {
@@ -188,22 +125,5 @@ export async function requireAddresses(cluster: Pick<Cluster, 'list' | 'namespac
   throw new Error(
     'the addresses were not applied, because the cluster changed during this run: ' +
       `the pool ${DEFAULT_POOL} has ${actual.join(', ') || 'no range'}`,
-  )
-}
-
-async function prepareNamespace({ clock }: Host, cluster: Cluster): Promise<void> {
-  const labels = {
-    'pod-security.kubernetes.io/enforce': 'privileged',
-    'pod-security.kubernetes.io/audit': 'privileged',
-    'pod-security.kubernetes.io/warn': 'privileged',
-  }
-  await cluster.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: cluster.namespace, labels } })
-  // The API server refuses Pods until the controller manager has made this account.
-  for (let attempt = 0; attempt < 30; attempt++) {
-    if (await cluster.kubectl(['get', 'serviceaccount', 'default', '--ignore-not-found'])) return
-    await sleep(clock, 1000)
-  }
-  throw new Error(
-    `${cluster.namespace} has no ServiceAccount default: it is being deleted, or kube-controller-manager is down`,
   )
 }

@@ -15,12 +15,12 @@ const notKnown = (cause: string) => [warning(`it is not known whether the nodes 
 export async function testPull(host: Host, cluster: Cluster, pod: Pod): Promise<Finding[]> {
   const created: string[] = []
   try {
-    const [{ metadata }] = (await cluster.withObjects<Pod>(['create'], [pod])) as [Pod]
-    created.push(metadata.name)
-    return await waitForPull(host, cluster, metadata.name, pod.spec?.nodeName)
-  } catch (error) {
-    if (error instanceof Interrupted) throw error
-    return notKnown((error as Error).message)
+    const answer = await cluster.withObjects<Pod>(['create'], [pod]).catch((error: Error) => error)
+    if (answer instanceof Interrupted) throw answer
+    if (answer instanceof Error) return notKnown(answer.message)
+    const { name } = answer[0]!.metadata
+    created.push(name)
+    return await waitForPull(host, cluster, name, pod.spec?.nodeName)
   } finally {
     await removeTemporaryPods(host, cluster, created)
   }
