@@ -262,14 +262,15 @@ export class Memberlist {
   }
 
   /**
-   * Sends the meta to all fast nodes if the heartbeats of one do not arrive. Gossip misses a node now and then, which
-   * would keep the old meta until the next push/pull. If the path to that node is broken, the others pass the meta on.
+   * Sends the meta to all fast nodes if the heartbeats of one do not arrive, or do not carry the news. Gossip misses a
+   * node now and then, which would keep the old meta until the next push/pull. If the path to that node is broken, the
+   * others pass the meta on.
    */
-  sendMetaDirectly(): void {
+  sendMetaDirectly(isInHeartbeats: boolean): void {
     const { name: node, incarnation, addr, port, meta, vsn, state } = this.#members.self
     const { isFast, hasHeartbeat } = this.#options
     const fast = this.present().filter(member => member.name !== node && isFast?.(member.meta))
-    if (state !== 'alive' || fast.every(({ name }) => hasHeartbeat?.(name))) return
+    if (state !== 'alive' || (isInHeartbeats && fast.every(({ name }) => hasHeartbeat?.(name)))) return
     for (const member of fast)
       this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
   }

@@ -1,4 +1,5 @@
 /** Random runs have up to seven nodes. These cases have more than a speaker pings or probes at a time. */
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { plainSetup } from '../setup.ts'
 import { Trial } from './trial.ts'
@@ -30,4 +31,13 @@ test('clients leave 10 of 20 nodes that hang together, although only eight are p
   const hung = trial.nodes.filter((_, i) => i % 2 === 0)
   trial.fault('node-hangs', hung)
   await trial.within(7000, () => trial.used.every(node => !hung.includes(node!)))
+})
+
+test('20 speakers that start together know the MACs of all others, also where gossip misses one', async () => {
+  const trial = await Trial.start(20, { seed: 6 })
+  for (const node of trial.nodes) {
+    const { membership } = trial.machine(node).speaker!.ours!.parts
+    const unknown = trial.except(node).filter(other => membership.macsOf!(other).length === 0)
+    assert.deepEqual(unknown, [], node)
+  }
 })

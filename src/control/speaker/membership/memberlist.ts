@@ -240,9 +240,11 @@ export class MemberlistMembership implements Task {
 
   /** Publishes the new status of this speaker. */
   setStatus(status: GossipedStatus): void {
+    // Heartbeats carry no MACs. A speaker that lacks them takes this one for a stranger, and never yields to it.
+    const hasNewMacs = this.#status.joining || this.#status.macs.join() !== status.macs.join()
     this.#status = status
     if (this.#list !== undefined) this.#list.meta = this.#meta
-    if (!status.joining) this.#list?.sendMetaDirectly()
+    if (!status.joining) this.#list?.sendMetaDirectly(!hasNewMacs)
   }
 
   /** Nodes by the MACs that their speakers answer with. A lost speaker is still known for a while. */
