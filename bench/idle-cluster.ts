@@ -1,9 +1,11 @@
 // Measures what an idle node costs on real Kubernetes: three nodes, the manifest with high availability, and many
 // layer 2 Services, from 135 seconds after the last change. Needs root, and an otherwise idle machine.
-// With --upstream, a second cluster then gets upstream's manifest and the same Services. The target is that our speaker
-// and node agent together use at most a tenth more CPU time than upstream's speaker.
+// With --upstream, two more clusters then get the same Services: one with upstream's manifest for native mode, and one
+// with upstream's default chart, which has frr-k8s on each node. The target is that our speaker and node agent together
+// use at most a tenth more CPU time than upstream's speaker in native mode. --only measures one of the three.
 // With --ingresses it measures fast endpoint removal instead, without and with the back ends of so many Ingresses.
-// Run: npm run bench -- idle-cluster [--services=1000] [--minutes=2] [--threads] [--upstream | --ingresses=N]
+// Run: npm run bench -- idle-cluster [--services=1000] [--minutes=2] [--threads]
+//        [--upstream | --only=upstream-native | --only=upstream-frr-k8s | --ingresses=N]
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
@@ -11,7 +13,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { must, run } from '../src/lab/index.ts'
-import { busyboxArchive, metallbArchive, upstreamArchive } from '../test/framework/kubernetes/setup/images.ts'
+import { parseManifests } from '../test/framework/deploy/manifests.ts'
+import {
+  busyboxArchive,
+  frrArchive,
+  metallbArchive,
+  upstreamArchive,
+} from '../test/framework/kubernetes/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../test/framework/kubernetes/setup/releases.ts'
 import {
   type ClusterOptions,
@@ -30,7 +38,7 @@ import {
   WEB_CONTAINER,
   workloadYaml,
 } from '../test/framework/workloads/index.ts'
-import { difference, memoryOf, pssMiBOf, type ThreadUsage, threadsOf } from './usage.ts'
+import { difference, endedChildrenOf, memoryOf, pssMiBOf, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
   options: {
@@ -40,6 +48,7 @@ const { values: given } = parseArgs({
     threads: { type: 'boolean', default: false },
     ingresses: { type: 'string' },
     upstream: { type: 'boolean', default: false },
+    only: { type: 'string', default: 'ours' },
   },
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
@@ -83,7 +92,7 @@ function ours(): Installation {
   }
 }
 
-function upstream(): Installation {
+function upstreamNative(): Installation {
   const { skip } = needsUpstream()
   if (skip) throw new Error(skip)
   return {
@@ -93,9 +102,27 @@ function upstream(): Installation {
   }
 }
 
+function upstreamWithFrrK8s(): Installation {
+  const native = upstreamNative()
+  const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: metallb-system }\n---\n'
+  return {
+    ...native,
+    manifest: namespace + readUpstream('chart-rendered.yaml', NEWEST_UPSTREAM),
+    images: async () => [...(await native.images()), await frrArchive([NEWEST_UPSTREAM])],
+  }
+}
+
+const INSTALLATIONS = new Map([
+  ['ours', ours],
+  ['upstream-native', upstreamNative],
+  ['upstream-frr-k8s', upstreamWithFrrK8s],
+])
+
 async function install(manifest: string): Promise<void> {
-  await kubectl('apply -f -', manifest)
-  await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
+  await kubectl('apply --namespace=metallb-system -f -', manifest)
+  const workloads = parseManifests(manifest).filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
+  for (const { kind, metadata } of workloads)
+    await kubectl(`rollout status --namespace=metallb-system ${kind}/${metadata.name}`)
   const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
   await until(isConfigured, 'the webhook to answer')
   await kubectl('rollout status daemonset/web')
@@ -136,25 +163,34 @@ async function enable(component: string): Promise<void> {
   await kubectl(`rollout status ${controller}`)
 }
 
-const isSpeaker = ({ name }: { name: string }) => name.includes('speaker')
+/**
+ * The programs that are measured, by their command lines. The Pod of frr-k8s also has some shells and a
+ * reloader. They are left out, because ours only stand in for those of the real images.
+ */
+const PROGRAMS: Readonly<Record<string, RegExp>> = {
+  speaker: /(^\/|metallb\.js\0)speaker\0/,
+  controller: /(^\/|metallb\.js\0)controller\0/,
+  'node agent': /metallb\.js\0return-path\0/,
+  'frr-k8s': /^\/frr-k8s\0/,
+  'frr-metrics': /^\/etc\/frr_metrics\/frr-metrics\0/,
+  'frr-status': /^\/etc\/frr_status\/frr-status\0/,
+  FRR: /^\/usr\/lib\/frr\/(watchfrr|zebra|mgmtd|bgpd|staticd|bfdd)\0/,
+  statuscleaner: /^\/statuscleaner\0/,
+}
+/** These belong to Deployments, so a further node does not get them. */
+const CENTRAL_PROGRAMS = ['controller', 'statuscleaner']
 
 /** The processes of MetalLB, found by the control groups of the nodes. */
-function daemons(): { name: string; pid: number }[] {
+function daemons(): { program: string; node: string; pid: number }[] {
   const found = readdirSync('/proc').flatMap(pid => {
-    const program = programOf(procFile(pid, 'cmdline'))
+    const commandLine = procFile(pid, 'cmdline')
+    const program = Object.keys(PROGRAMS).find(name => PROGRAMS[name]!.test(commandLine))
     const node = program && planOf(CLUSTER).nodes.find(({ netns }) => procFile(pid, 'cgroup').includes(`/${netns}/`))
-    return node ? [{ name: `${program} on ${node.name}`, pid: Number(pid) }] : []
+    return node ? [{ program, node: node.name, pid: Number(pid) }] : []
   })
-  const speakers = found.filter(isSpeaker).length
+  const speakers = found.filter(({ program }) => program === 'speaker').length
   if (speakers !== CLUSTER.nodes) throw new Error(`${speakers} speakers run on ${CLUSTER.nodes} nodes`)
-  return found.sort((a, b) => a.name.localeCompare(b.name))
-}
-
-function programOf(commandLine: string): string | undefined {
-  const ofUpstream = /^\/(speaker|controller)\0/.exec(commandLine)?.[1]
-  if (ofUpstream) return `upstream's ${ofUpstream}`
-  if (commandLine.includes('metallb.js\0return-path\0')) return 'node agent'
-  return /metallb\.js\0(speaker|controller)\0/.exec(commandLine)?.[1]
+  return found.sort((a, b) => a.program.localeCompare(b.program) || a.node.localeCompare(b.node))
 }
 
 function procFile(pid: string, name: string): string {
@@ -165,12 +201,16 @@ function procFile(pid: string, name: string): string {
   }
 }
 
+/** frr-metrics starts vtysh for each of kubelet's probes. */
+const usageOf = (pid: number): ThreadUsage[] => [...threadsOf(pid), endedChildrenOf(pid)]
+
 async function measureMinute(title: string) {
-  const before = daemons().map(daemon => ({ ...daemon, threads: threadsOf(daemon.pid) }))
+  const before = daemons().map(daemon => ({ ...daemon, threads: usageOf(daemon.pid) }))
   await sleep(MINUTE_MS)
-  const used = before.map(({ name, pid, threads }) => ({
-    name,
-    threads: difference(threads, threadsOf(pid)),
+  const used = before.map(({ program, node, pid, threads }) => ({
+    program,
+    node,
+    threads: difference(threads, usageOf(pid)),
     memory: { ...memoryOf(pid), pssMiB: pssMiBOf(pid) },
   }))
   return { title, load: loadavg()[0]!, daemons: used }
@@ -186,10 +226,14 @@ function rowOf(title: string, threads: readonly ThreadUsage[], memory = ''): str
 }
 
 function print({ title, load, daemons }: Minute): void {
-  const rows = daemons.flatMap(({ name, threads, memory }) => {
-    const shown = given.threads ? threads.filter(({ wakeUps }) => wakeUps > 0) : []
+  const rows = daemons.flatMap(({ program, node, threads, memory }) => {
+    const shown = given.threads ? threads.filter(({ cpuMs }) => cpuMs > 0) : []
     return [
-      rowOf(`  ${name}`, threads, [memory.pssMiB, memory.rssMiB, memory.peakMiB].map(Math.round).join(' / ')),
+      rowOf(
+        `  ${program} on ${node}`,
+        threads,
+        [memory.pssMiB, memory.rssMiB, memory.peakMiB].map(Math.round).join(' / '),
+      ),
       ...shown.map(thread => rowOf(`    thread ${thread.name}`, [thread])),
     ]
   })
@@ -200,7 +244,6 @@ function print({ title, load, daemons }: Minute): void {
 async function measure({ manifest, images, changes }: Installation): Promise<Minute[]> {
   const minutes: Minute[] = []
   try {
-    console.log(`building the images, starting a cluster and creating ${count} Services`)
     await startCluster(CLUSTER, await images())
     await install(manifest)
     for (const [name, change] of Object.entries(changes)) {
@@ -217,24 +260,35 @@ async function measure({ manifest, images, changes }: Installation): Promise<Min
   return minutes
 }
 
-/** The mean of one process in one minute. */
-function meanCpuMs(minutes: readonly Minute[], program: string): number {
-  const processes = minutes.flatMap(({ daemons }) => daemons).filter(({ name }) => name.startsWith(program))
-  const threads = processes.flatMap(({ threads }) => threads)
-  return total(threads, 'cpuMs') / processes.length
+/** What a further node costs, on average. Beside our controller the PSS is lower, because they share Node.js. */
+function costOfNode(minutes: readonly Minute[]): { cpuMs: number; pssMiB: number } {
+  const nodes = minutes.flatMap(({ daemons }) =>
+    planOf(CLUSTER).nodes.map(({ name }) => daemons.filter(({ node }) => node === name)),
+  )
+  const onEachNode = (all: Minute['daemons']) => all.filter(({ program }) => !CENTRAL_PROGRAMS.includes(program))
+  const threads = onEachNode(nodes.flat()).flatMap(({ threads }) => threads)
+  const withoutController = nodes.filter(daemons => daemons.every(({ program }) => program !== 'controller'))
+  const pssMiB = onEachNode(withoutController.flat()).reduce((sum, { memory }) => sum + memory.pssMiB, 0)
+  return { cpuMs: total(threads, 'cpuMs') / nodes.length, pssMiB: pssMiB / withoutController.length }
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => removeCluster(CLUSTER).finally(() => process.exit(1)))
-const minutes: Minute[] = []
-for (const installation of given.upstream ? [ours(), upstream()] : [ours()])
-  minutes.push(...(await measure(installation)))
+const chosen = [...INSTALLATIONS]
+  .filter(([name]) => given.upstream || name === given.only)
+  .map(([name, create]) => ({ name, installation: create() }))
+if (chosen.length === 0) throw new Error(`--only takes one of ${[...INSTALLATIONS.keys()].join(', ')}`)
+const minutes: Record<string, Minute[]> = {}
+for (const { name, installation } of chosen) {
+  console.log(`${name}: building the images, starting a cluster and creating ${count} Services`)
+  minutes[name] = await measure(installation)
+}
 const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
-if (given.upstream) {
-  const oursMs = meanCpuMs(minutes, 'speaker') + meanCpuMs(minutes, 'node agent')
-  const upstreamMs = meanCpuMs(minutes, "upstream's speaker")
-  console.log(`A node needs ${oursMs.toFixed(0)} ms in a minute, and ${upstreamMs.toFixed(0)} ms with upstream.`)
-  if (oursMs > MAX_RATIO * upstreamMs) process.exitCode = 1
+for (const [name, measured] of Object.entries(minutes)) {
+  const { cpuMs, pssMiB } = costOfNode(measured)
+  console.log(`${name}: a node needs ${cpuMs.toFixed(0)} ms in a minute, and a PSS of ${pssMiB.toFixed(0)} MiB.`)
 }
+if (given.upstream && costOfNode(minutes.ours!).cpuMs > MAX_RATIO * costOfNode(minutes['upstream-native']!).cpuMs)
+  process.exitCode = 1

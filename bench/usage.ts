@@ -36,8 +36,18 @@ export function difference(before: readonly ThreadUsage[], after: readonly Threa
 
 /** CPU time of all threads, including those that have ended. */
 export function cpuMsOf(pid: number): number {
+  return cpuTimesOf(pid).ownMs
+}
+
+/** The CPU time of the child processes that have ended, as if they were one more thread. */
+export function endedChildrenOf(pid: number): ThreadUsage {
+  return { id: 0, name: 'child processes', cpuMs: cpuTimesOf(pid).childrenMs, wakeUps: 0 }
+}
+
+function cpuTimesOf(pid: number): { ownMs: number; childrenMs: number } {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ')
-  return (Number(fields[11]) + Number(fields[12])) * 10
+  const userAndSystemMs = (first: number) => (Number(fields[first]) + Number(fields[first + 1])) * 10
+  return { ownMs: userAndSystemMs(11), childrenMs: userAndSystemMs(13) }
 }
 
 export function memoryOf(pid: number): Memory {

@@ -205,16 +205,15 @@ install_traefik() {
   install_conda traefik traefik traefik=3.7
 }
 
-# The frr-k8s that deploy/ names, from its source.
+# The frr-k8s that deploy/ names, from its source. It is optimised as in its own image, because benchmarks measure it.
 install_frr_k8s() {
-  local root="$CACHE/frr-k8s" module=github.com/metallb/frr-k8s version
+  local root="$CACHE/frr-k8s-optimised" module=github.com/metallb/frr-k8s version
   version=$(grep -om 1 'frr-k8s:v[0-9.]*' deploy/frr-k8s/daemon/daemon.yaml | cut -d: -f2)
   [ ! -e "$root/$version" ] || return 0
   install_go || return 1
   echo "metallb: building frr-k8s $version into $root, which takes some minutes (go install)"
   rm -rf "$root"
-  go_install "$root" "$QUICK_BUILD" \
-    "$module"/cmd/{frr-k8s-controller,metrics,status,statuscleaner}@"$version" || return 1
+  go_install "$root" "$module"/cmd/{frr-k8s-controller,metrics,status,statuscleaner}@"$version" || return 1
   touch "$root/$version"
 }
 

@@ -27,7 +27,7 @@ export const nodeKernel = (suite: string, flavour: string): string => join(CACHE
 /** The files of Debian 13's programs for such a node, with all that they need. */
 export const nodePrograms = (architecture: string): string => join(CACHE, `node-programs-${architecture}`)
 /** The programs of frr-k8s. */
-export const FRR_K8S = join(CACHE, 'frr-k8s')
+export const FRR_K8S = join(CACHE, 'frr-k8s-optimised')
 /** The script that stands in for the reloader of frr-k8s. */
 export const FRR_K8S_RELOADER = join(import.meta.dirname, 'routers/frr-k8s-reloader.sh')
 /** The programs of a release of upstream: `speaker`, `controller`, `metrics` for FRR, and since 0.14 `cp-tool`. */
