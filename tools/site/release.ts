@@ -25,10 +25,9 @@ export function rewritesFor({ registry, url }: Release): Rewrite[] {
   const installPackage = `npm install --global --allow-remote=root ${url}/metallb-${VERSION}.tgz`
   const images = `\`${registry}/controller:${VERSION}\` and \`${registry}/speaker:${VERSION}\``
   return [
+    [/^\**No release is published yet\b.*\n\n/gm, ''],
     // The README
-    [/^- There are no published images\..*\n/gm, ''],
     [/, builds the images, (and asks.*\n\n```sh\n)/g, `, $1${installPackage}\n`],
-    [/^With \[a release\].*\n\n/gm, ''],
     // Steps that only a clone needs
     [/(?<=^## Images\n\n).*?(?=\n\n## )/gms, `The images of this release are ${images}, for amd64 and arm64.`],
     [/\[push the images\]\(install\.md#images\), and |push the new \[images\]\(install\.md#images\), and /g, ''],

@@ -17,7 +17,7 @@ test('each rewrite still finds its text', () => {
 })
 
 test('no page has an example in place of a name, or asks for images', () => {
-  const leftOver = /no published images|example\.com\/metallb-ts|\bVERSION\b|npm run release|#images\)|git\+file/
+  const leftOver = /No release is published|example\.com\/metallb-ts|\bVERSION\b|npm run release|#images\)|git\+file/
   for (const page of PAGES) assert.doesNotMatch(onSite(page), leftOver, page)
 })
 
@@ -31,6 +31,6 @@ test("the commands name the release's package, chart and manifests", () => {
 })
 
 test('without a release the pages stay as they are, and half of its names are an error', () => {
-  assert.match(String(contentOnSite('README.md', releaseIn({}))), /There are no published images/)
+  assert.match(String(contentOnSite('README.md', releaseIn({}))), /No release is published yet/)
   assert.throws(() => releaseIn({ SITE_URL: RELEASE.url }), /needs both SITE_REGISTRY and SITE_URL/)
 })
