@@ -24,6 +24,7 @@ export const RELEASES: readonly Release[] = [
   { commit: '669e073f', version: '0.4.0', bundle: 'dist/daemons/metallb.js' },
   { commit: '1a0e5a03', version: '0.5.0', bundle: 'dist/daemons/metallb.js' },
   { commit: '9457ba49', version: '0.6.0', bundle: 'dist/daemons/metallb.js' },
+  { commit: 'a7d99726', version: '0.7.0', bundle: 'dist/daemons/metallb.js' },
 ]
 
 /** The newest one whose images have another tag than those of this checkout. */
