@@ -3211,7 +3211,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.7.0
+        image: metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -3691,7 +3691,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.7.0
+        image: metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:

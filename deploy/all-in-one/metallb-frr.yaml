@@ -2287,7 +2287,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.7.0
+        image: metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2410,7 +2410,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.7.0
+        image: metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2574,7 +2574,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: metallb-ts/speaker:0.7.0
+        image: metallb-ts/speaker:0.8.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2583,7 +2583,7 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: metallb-ts/speaker:0.7.0
+        image: metallb-ts/speaker:0.8.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics

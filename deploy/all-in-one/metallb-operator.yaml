@@ -3791,10 +3791,10 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: CONTROLLER_IMAGE
-          value: metallb-ts/controller:0.7.0
+          value: metallb-ts/controller:0.8.0
         - name: SPEAKER_IMAGE
-          value: metallb-ts/speaker:0.7.0
-        image: metallb-ts/controller:0.7.0
+          value: metallb-ts/speaker:0.8.0
+        image: metallb-ts/controller:0.8.0
         livenessProbe:
           httpGet:
             path: /healthz

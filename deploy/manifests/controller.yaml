@@ -66,7 +66,7 @@ spec:
                     component: controller
       containers:
         - name: controller
-          image: metallb-ts/controller:0.7.0
+          image: metallb-ts/controller:0.8.0
           args:
             - --port=9120
             - --log-level=info

@@ -50,7 +50,7 @@ spec:
           effect: NoSchedule
       containers:
         - name: speaker
-          image: metallb-ts/speaker:0.7.0
+          image: metallb-ts/speaker:0.8.0
           args:
             - --port=9120
             - --log-level=info

@@ -37,7 +37,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: return-path
-          image: metallb-ts/speaker:0.7.0
+          image: metallb-ts/speaker:0.8.0
           command:
             - /return-path
           args:
