@@ -27,7 +27,7 @@ async function poolsReloaded(since: Date): Promise<void> {
 
 /** Takes the resource out of the controller's roles. Open watches go on. Returns a function that undoes it. */
 async function forbid(resource: string): Promise<() => Promise<unknown>> {
-  const roles = ['role/controller', 'clusterrole/metallb-system:controller']
+  const roles = ['role/pod-lister', 'clusterrole/metallb-system:controller']
   const original: { rules: { resources?: string[] }[] }[] = JSON.parse(await kubectl('get', ...roles, '-o=json')).items
   const setRules = async (rename: (name: string) => string) => {
     for (const [index, role] of roles.entries()) {
@@ -73,6 +73,8 @@ async function restoreWithout(resource: string, meanwhile: (restoredAt: Date) =>
 
   const restoredAt = new Date()
   await restoreSnapshot()
+  const account = '--as=system:serviceaccount:metallb-system:controller'
+  assert.equal(await shell(`kubectl auth can-i list ${resource} -n metallb-system ${account} || true`), 'no')
   await meanwhile(restoredAt)
   await expectSnapshot()
   await allow()
