@@ -18,6 +18,6 @@ describe("upstream's manifests without edits", needsUpstream(), () => {
         await apply(readUpstream(`metallb-${mode}.yaml`, version))
         const { code, stdout, stderr } = await deploy('--switch', '--dry-run', '--images', '127.0.0.1:5000')
         assert.equal(code, 0, stdout + stderr)
-        assert.doesNotMatch(stdout, /loses these settings|Pods of/)
+        assert.doesNotMatch(stdout, /loses these settings|gets back|^warning:.*Pods of/m)
       })
 })
