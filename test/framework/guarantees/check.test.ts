@@ -135,6 +135,13 @@ guarantee('served', (breaks, holds) => {
 
 guarantee('no-takeover', (breaks, holds) => {
   breaks('a node claims once when its link returns', [during(10, 20, 'link-down', [third]), gratuitous(20.1, third)])
+  const returns = during(10, 20, 'link-down', [third])
+  const stallOf = (node: string, ms: number) => at(22, { kind: 'stall', node, ms, delaysHeartbeats: false })
+  holds('a stall of the owner has kept it from joining', [returns, stallOf(first, 1600), gratuitous(22.1, third)])
+  holds('its speaker has just started', [replaced(18, third), stallOf(first, 1600), gratuitous(22.1, third)])
+  breaks('the stall is too short for that', [returns, stallOf(first, 1400), gratuitous(22.1, third)])
+  breaks('another node has stalled', [returns, stallOf(second, 1600), gratuitous(22.1, third)])
+  breaks('it has had the time to join since', [returns, stallOf(first, 1600), gratuitous(27, third)])
   holds('it claims just after a partition', [during(10, 20, 'partition', [third], [first]), gratuitous(20.1, third)])
   holds('the owner is frozen', [during(10, 121, 'speaker-frozen', [first]), announced(11, second)])
   holds('the preferred node returns', [during(1, 20, 'link-down', [first]), announced(2, second), announced(21, first)])
@@ -205,6 +212,12 @@ guarantee('one-owner-outdated', (breaks, holds) => {
   const both = [during(10, 100, 'api-unreachable', [first]), endpoints(15, second), announced(15, first, second)]
   holds('the outdated node yields', [...both, announced(25, second)])
   breaks('it never does', both)
+  const deleted = [...during(10, 20, 'node-deleted', [first]), announced(10, second), announced(20, first, second)]
+  const missed = [...deleted, ...during(15, 110, 'api-unreachable', [second])]
+  holds('a node that has missed the return of a Node object yields after a minute', [missed, announced(80, first)])
+  breaks('it takes longer', [missed, announced(95, first)])
+  const seen = [...deleted, ...during(21, 110, 'api-unreachable', [second])]
+  breaks('it takes a minute, although it has seen the return', [seen, announced(80, first)])
 })
 
 guarantee('few-moves', (breaks, holds) => {

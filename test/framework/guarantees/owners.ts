@@ -31,16 +31,36 @@ import { isRelabelling } from './node-state.ts'
 export function oneOwner(run: Run, { service, address }: Subject, among: 'informed' | 'outdated' = 'informed'): Judge {
   const { nodes } = run.options
   const all = nodes.flatMap((a, i) => nodes.slice(i + 1).map(b => [a, b] as const))
+  const missesReturn = missedReturns(run, service)
   return moment => {
-    const applies = (pair: readonly [string, string]) =>
-      moment.faults.reach(...pair) &&
-      pair.every(node => isResponsive(node, moment)) &&
-      (among === 'outdated' || pair.every(node => isInformed(node, service, moment, run)))
+    const applies = ([a, b]: readonly [string, string]) =>
+      moment.faults.reach(a, b) &&
+      [a, b].every(node => isResponsive(node, moment)) &&
+      (among === 'outdated'
+        ? !missesReturn(a, b, moment) && !missesReturn(b, a, moment)
+        : [a, b].every(node => isInformed(node, service, moment, run)))
     if (!all.some(applies)) return undefined
     return all
       .filter(pair => pair.every(node => announces(node, address, moment)) && applies(pair))
       .map(pair => `${pair.join(' and ')} both answer`)
   }
+}
+
+/**
+ * A node that gets its Node object back sends no gratuitous packets. So a speaker that has missed the return hears no
+ * claim, and acts only when its watches catch up or it notices that they are dead.
+ */
+function missedReturns({ moments }: Run, service: WatchedService) {
+  const returns = moments.flatMap(moment =>
+    moment.event?.kind === 'repair' && moment.event.fault.kind === 'node-deleted'
+      ? { nodes: moment.event.fault.on, moment }
+      : [],
+  )
+  return (node: string, returned: string, { clockMs }: Moment): boolean =>
+    returns.some(({ nodes, moment }) => {
+      const isRecent = clockMs >= moment.clockMs && clockMs < moment.clockMs + boundMs('outdated')
+      return isRecent && nodes.includes(returned) && isOutdated(node, service, moment)
+    })
 }
 
 /** The history does not have the controller's records of owners, so any of them may have been missed. */
@@ -204,9 +224,24 @@ export function noTakeover(run: Run, subject: Subject): Judge {
       .flatMap(node => {
         if (service.policy === 'Local' && lacksEndpoint[node]![i]) return `${node} claims it without a local endpoint`
         const isWorse = isPreferred(owner, node, service, run) && !isPreferred(node, owner, service, run)
-        return problemIf(isWorse, `${node} claims it, although the election prefers its healthy owner ${owner}`)
+        return problemIf(
+          isWorse && !mayHaveFailedToJoin(node, owner, i, run),
+          `${node} claims it, although the election prefers its healthy owner ${owner}`,
+        )
       })
   }
+}
+
+/** The node's speaker has just started or got its link back, and the owner's main thread has kept its join waiting. */
+function mayHaveFailedToJoin(node: string, owner: string, i: number, { moments }: Run): boolean {
+  const now = moments[i]!
+  const isAway = ({ faults, nodes }: Moment) => !faults.hasLink(node) || nodes[node]!.speaker !== 'started'
+  const lastAway = moments.findLastIndex((moment, j) => j < i && isAway(moment))
+  const back = moments[lastAway + 1]!
+  if (lastAway < 0 || now.clockMs - back.clockMs >= boundMs('established')) return false
+  const stalls = moments.flatMap(({ event }) => (event?.kind === 'stall' && event.node === owner ? event : []))
+  const overlapsMs = stalls.map(({ at, ms }) => Math.max(0, Math.min(at, now.at) - Math.max(at - ms, back.at)))
+  return overlapsMs.reduce((sum, ms) => sum + ms, 0) >= boundMs('join-timeout')
 }
 
 /** For each moment: whether the node has had its link for long enough to catch up. */

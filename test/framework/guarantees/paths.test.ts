@@ -2,7 +2,18 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { NODES } from '../faults/scenario.ts'
 import { check } from './index.ts'
-import { address, announced, at, during, first, guarantee, historyOf, second, third } from './test-histories.ts'
+import {
+  address,
+  announced,
+  at,
+  during,
+  endpoints,
+  first,
+  guarantee,
+  historyOf,
+  second,
+  third,
+} from './test-histories.ts'
 
 const simulated = { addresses: 1 }
 
@@ -29,6 +40,19 @@ guarantee('no-dead-route', (breaks, holds) => {
   ]
   breaks('the node sends it again before it has rules', returns, bgp)
   holds('kube-proxy has no health port', returns, { ...bgp, hasHealthPort: false })
+
+  const shared = { ...bgp, policy: 'Local', sharer: { name: 'mail', isOlder: false } } as const
+  const standsIn = [
+    endpoints(0, first),
+    at(0, { kind: 'endpoints', service: 'mail', nodes: [first, second] }),
+    ...during(20, 40, 'partition', [first], ['router']),
+    announced(26, second),
+    paths(26, [second], [second], second),
+  ]
+  const leaves = (seconds: number) => [announced(seconds, first), paths(seconds, [first], [first])]
+  holds('the route of a sharer stays until the common node has a session', [standsIn, leaves(43)], shared)
+  breaks('it stays beyond the hold time', [standsIn, leaves(48)], shared)
+  breaks('it stays beside the route of that node', [standsIn, announced(41, first, second), leaves(43)], shared)
 })
 
 guarantee('endpoints-removed', (breaks, holds) => {

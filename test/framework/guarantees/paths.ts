@@ -3,7 +3,7 @@ import { ENDS_PROGRAMS, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
 import { canRunSpeaker, canServe, isGivenUp, isHealthy, isOutdated, mayHaveWrongRules, passesCheck } from './health.ts'
 import { hasHeartbeats } from './history.ts'
-import { byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
+import { announces, byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 import { canWithdraw } from './stops.ts'
 
@@ -14,6 +14,9 @@ export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
     !canRunSpeaker(node, moment) || !moment.faults.reach(node, 'router')
   const hasTimedOut = byNode(run, node =>
     throughout(moments, [boundMs('hold-time'), 0], moment => isSilent(node, moment)),
+  )
+  const hasSession = byNode(run, node =>
+    throughout(moments, [boundMs('hold-time'), 0], moment => !isSilent(node, moment)),
   )
   /** For each node: the nodes that had a Pod and could serve when it last knew the Service. */
   const known = byNode(run, (): string[] => [])
@@ -27,10 +30,15 @@ export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
     const couldKnow = (node: string) =>
       (isGivenUp(node, moment) && knowsSuccessor(node)) ||
       (!isOutdated(node, service, moment) && !mayHaveWrongRules(node, service, able, moment, run))
+    // The route still serves the other Service on the address, and no node can replace it without a session.
+    const awaitsSession = (node: string) =>
+      service.sharer !== undefined &&
+      moment.endpoints[service.sharer.name]?.includes(node) === true &&
+      !able.some(other => hasSession[other]![i] || announces(other, address, moment))
     const paths = moment.paths[address] ?? []
     return options.nodes
       .filter(node => paths.some(({ via }) => via === node) && !paths.some(({ via, works }) => via === node && works))
-      .filter(node => hasTimedOut[node]![i] || (isInTouch[node]![i] && couldKnow(node)))
+      .filter(node => hasTimedOut[node]![i] || (isInTouch[node]![i] && couldKnow(node) && !awaitsSession(node)))
       .map(node => `the router has a route by ${node}, through which no connection succeeds`)
   }
 }

@@ -1,6 +1,7 @@
 /** A node whose Node object is deleted and created again moves its clients only once, for as long as that is safe. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { nodeNames } from '../network/plan.ts'
 import { servicePlan } from '../setup.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
@@ -71,3 +72,19 @@ for (const [name, options, drained] of [
     }
     await trial.throughout(3000, () => trial.isAmong(trial.nodes) && !trial.owners.includes('node1'))
   })
+
+test('a speaker that misses the return of a Node object answers too, and for longer with upstream', async () => {
+  async function afterMissedReturn(upstream: readonly string[]): Promise<Trial> {
+    const trial = await Trial.start(3, { upstream })
+    trial.fault('watches-lag', ['node2'])
+    await trial.during(21_000, 'node-deleted', ['node3'])
+    await trial.world.run(6000)
+    trial.fault('api-unreachable', trial.nodes)
+    await trial.throughout(20_000, () => trial.owners.includes('node2,node3'))
+    return trial
+  }
+  const ours = await afterMissedReturn([])
+  await ours.within(35_000, () => ours.isAmong(ours.nodes))
+  const upstream = await afterMissedReturn(nodeNames(3))
+  await upstream.throughout(60_000, () => upstream.owners.includes('node2,node3'))
+})

@@ -1,4 +1,5 @@
 /** Two Local Services on one address, whose Pods have only node2 in common. */
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { servicePlan } from '../setup.ts'
 import { Trial } from './trial.ts'
@@ -34,6 +35,15 @@ test('the older Service is served while the common node has no BGP session', asy
   const { trial, isRoutedTo } = await start()
   trial.fault('partition', ['node2'], ['router'])
   await trial.within(8000, isRoutedTo('node1'))
+})
+
+test('the route that stands in for the common node stays until that node has its session again', async () => {
+  const { trial, isRoutedTo } = await start()
+  await trial.during(14_500, 'one-way-loss', ['node2'], ['node1', 'node3', 'client', 'router', 'api-server'])
+  const sessions = trial.count('sessionUp')
+  await trial.within(6000, () => !isRoutedTo('node1')())
+  assert.equal(trial.count('sessionUp'), sessions + 1)
+  await trial.within(1000, isRoutedTo('node2'))
 })
 
 test('layer 2 clients stay with the common node while its speaker restarts', async () => {

@@ -1,5 +1,6 @@
 /** Upstream's speaker as others see it: memberlist with LAN timing and no metadata, and an election by hash alone. */
 import { sha256 } from '../../../src/adapters/system/hash.ts'
+import { nodes as nodeType } from '../../../src/api/index.ts'
 import { electionOrder } from '../../../src/core/election/index.ts'
 import { parseAddress } from '../../../src/core/ip/index.ts'
 import { silent, type Task } from '../../../src/ports/index.ts'
@@ -12,7 +13,7 @@ const PORT = 7946
 const REJOIN_MS = 60_000
 const LEAVE_MS = 1000
 
-export function buildUpstreamSpeaker({ world, node, process }: SpeakerSurroundings): SpeakerProgram {
+export function buildUpstreamSpeaker({ world, node, process, api }: SpeakerSurroundings): SpeakerProgram {
   const thread = new Layer2Thread(world, node, process, {})
   const own = { address: parseAddress(addressOf(node))!, port: PORT }
   const { connect, listen } = world.network.streams(process, addressOf(node))
@@ -28,11 +29,15 @@ export function buildUpstreamSpeaker({ world, node, process }: SpeakerSurroundin
     event: () => process.after(0, elect),
   })
   const members = () => new Set([node, ...list.present().map(({ name }) => name)])
+  const nodes = api.of(nodeType)
 
   function elect(): void {
+    if (!nodes.synced) return
+    // An advertisement selects only nodes that have a Node object.
+    const candidates = new Set([...members()].filter(name => nodes.get({ name }) !== undefined))
     const addresses = world.setup.services.map(service => parseAddress(service.addresses[0]!)!)
     const won = addresses.filter(
-      address => electionOrder({ candidates: members(), address, scores: new Map() }, sha256)[0] === node,
+      address => electionOrder({ candidates, address, scores: new Map() }, sha256)[0] === node,
     )
     void thread.client.update(won.map(address => ({ address, interfaces: 'all' })))
   }
@@ -49,6 +54,8 @@ export function buildUpstreamSpeaker({ world, node, process }: SpeakerSurroundin
     async start() {
       await listen(own, stream => list.accept(stream))
       list.start()
+      nodes.subscribe(elect)
+      void nodes.whenSynced().then(elect)
       void join()
     },
     stop: () => list.leave(LEAVE_MS),
