@@ -16,7 +16,7 @@ export function assertPageShows(page: string, command: string, output: string): 
   const [, rest] = readFileSync(page, 'utf8').split(`\`\`\`console cluster\n$ ${command}\n`)
   assert.ok(rest, `${page} does not show the output of ${command}`)
   const excerpts = withoutTimes(rest.slice(0, rest.indexOf('```'))).split(/^…\n/m)
-  let unread = withoutTimes(inGuideNetwork(`\n${output}\n`)).replaceAll(`version ${VERSION}`, 'version VERSION')
+  let unread = withoutTimes(inGuideNetwork(`\n${output}\n`)).replaceAll(` ${VERSION}:`, ' VERSION:')
   for (const excerpt of excerpts.filter(Boolean)) {
     const start = unread.indexOf(`\n${excerpt}`)
     assert.ok(start >= 0, `${page} shows:\n${excerpt}\nThe command has printed:\n${output}`)
