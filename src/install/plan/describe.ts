@@ -21,10 +21,11 @@ export function describePlan(plan: Plan, request: Request): string {
 
 /** A run that only changes a value repeats no note of the run before. */
 function shownFindings({ findings, change }: Plan, { options, product }: Request): readonly Finding[] {
-  const { former, values = [] } = change?.difference ?? {}
+  const { former, followsFailure, values = [] } = change?.difference ?? {}
   const isRoutine =
     change?.verb === 'upgrade' &&
     former?.version === product.version &&
+    !followsFailure &&
     !values.some(({ path }) => path === 'highAvailability')
   return isRoutine && !options.isVerbose ? findings.filter(({ severity }) => severity !== 'note') : findings
 }
@@ -96,6 +97,7 @@ function describeObjects({ verb, objects }: Change, difference: Difference): str
   }
   const writes = newClusterWrites(objects, live)
   if (writes.length > 0) steps.push(`let MetalLB write in the whole cluster: ${writes.join(', ')}`)
+  if (difference.followsFailure) steps.push('run Helm again, whose last run has failed')
   addStep('finish the rollout of', unfinished)
   // An installation and a switch write all objects.
   if (verb === 'upgrade') addStep('apply', [...updated, ...created.filter(object => !isWorkload(object))])

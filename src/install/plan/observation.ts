@@ -71,7 +71,7 @@ export interface Installed {
   readonly effectiveValues: Values
   /** As Helm has applied them. */
   readonly objects: readonly KubeObject[]
-  /** A later upgrade has failed, perhaps only in its Job. */
+  /** Its last revision has failed, which may be a later one than `revision`. */
   readonly hasFailed: boolean
   /** Those of this command's last run. Undefined if the release is not its own. */
   readonly images: DeployedImages | undefined

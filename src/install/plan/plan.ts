@@ -103,7 +103,7 @@ function findingsForGit(observation: Observation, request: Request, proposal: Gi
 
 function planOf(observation: Observation, request: Request, delivery: Delivery, change: Change | undefined): Plan {
   const { situation, trial } = observation
-  const { state, place, running, release } = situation
+  const { state, place, running } = situation
   const { wantsPullSecret, skippedChecks } = request.options
   const onlyUsesRegistry = change === undefined && delivery.method !== 'import' && !wantsPullSecret
   const needsNamespace = running === undefined && !onlyUsesRegistry
@@ -112,7 +112,7 @@ function planOf(observation: Observation, request: Request, delivery: Delivery, 
     .filter(({ metadata }) => metadata.namespace === place.namespace && metadata.labels?.app === IMPORT_APP)
     .map(({ metadata }) => metadata.name)
   const compared = change && { ...change, difference: differenceOf(observation, change) }
-  const isAsWanted = compared?.verb === 'upgrade' && isEmpty(compared.difference) && !release?.hasFailed
+  const isAsWanted = compared?.verb === 'upgrade' && isEmpty(compared.difference)
   const otherSteps = [delivery.importNodes, formerWebhooks, leftPods, change?.edits ?? []].flat()
   return {
     place,
