@@ -68,7 +68,8 @@ function findStatusFailure(cluster: Cluster): Promise<string | undefined> {
     () => undefined,
     error => {
       if (error instanceof Interrupted) throw error
-      return error.message
+      // It prints its error as JSON, and then in words.
+      return error.message.replace(/^.*^metallbctl status: /ms, '')
     },
   )
 }

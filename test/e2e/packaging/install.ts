@@ -45,6 +45,9 @@ const NODE = {
   },
 }
 
+/** metallbctl status would need an API server. */
+const FLAGS = ['--dry-run', '--skip-check=status']
+
 /** Runs a command, in a folder outside the checkout. */
 type Run = (argv: readonly string[]) => Promise<Output>
 
@@ -60,7 +63,7 @@ async function dryRun(run: Run, command: readonly string[], workloads: readonly 
   }
   try {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(bin, name), text, { mode: 0o755 })
-    const { code, stdout, stderr } = await run(['sh', '-c', 'PATH=$0:$PATH exec "$@"', bin, ...command, '--dry-run'])
+    const { code, stdout, stderr } = await run(['sh', '-c', 'PATH=$0:$PATH exec "$@"', bin, ...command, ...FLAGS])
     assert.equal(code, 0, stdout + stderr)
     return readFileSync(join(bin, 'tried'), 'utf8')
   } finally {

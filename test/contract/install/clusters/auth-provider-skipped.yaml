@@ -1,4 +1,6 @@
 # It installs without the closing check.
 args: --addresses 192.0.2.240/29 --skip-check status
 parts: [node, chart-with-pool]
-statusFailure: 'users[0].user.auth-provider: is not supported, use exec'
+statusFailure: |-
+  { "error": { "reason": "unreachable" } }
+  metallbctl status: users[0].user.auth-provider: is not supported, use exec
