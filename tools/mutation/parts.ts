@@ -39,7 +39,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'inspect',
-    sources: sources('src/inspect/**/*.ts'),
+    sources: sources('src/inspect/*.ts', 'src/inspect/!(failover-test)/**/*.ts'),
     tests: tests('src/{inspect,page}/**/*', 'src/apps/cli/**/*'),
   },
   {

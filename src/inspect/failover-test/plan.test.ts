@@ -86,6 +86,7 @@ test('ten nodes are tested, unless more are named', () => {
   }
   const { pods, leftOut } = planOf(sketch)
   assert.deepEqual([pods.length, leftOut.map(({ nodes }) => nodes)], [10, [['p8', 'p9']]])
+  assert.match(leftOut[0]!.reason, /^only 10 nodes are tested/)
   assert.equal(planOf(sketch, { nodes: all }).pods.length, 12)
 })
 
@@ -113,6 +114,24 @@ test('connections should be kept between nodes whose agents do that, in one subn
   const reports = { n1: inRack(1), n2: inRack(1), n3: inRack(2) }
   const racks = planOf({ mode: 'bgp', objects: agents(NODES), view: { reports } })
   assert.deepEqual([racks.keepsConnections('n1', 'n2'), racks.keepsConnections('n2', 'n3')], [true, false])
+})
+
+test('an agent that does not keep connections promises nothing, and one shared subnet or an unknown one is enough', () => {
+  const keepsWith = (n1: object, n2: object, port = 7948) => {
+    const objects = NODES.map(node => aPod('return-path', node, [`--keep-connections-port=${port}`]))
+    const reports = { n1: { ...HEALTHY, ...n1 }, n2: { ...HEALTHY, ...n2 } }
+    return planOf({ mode: 'bgp', objects, view: { reports } }).keepsConnections('n1', 'n2')
+  }
+  const [one, two] = [{ subnets: ['192.168.1.0/24'] }, { subnets: ['192.168.2.0/24', '192.168.1.0/24'] }]
+  const unknown = { subnets: 'unknown' }
+  assert.deepEqual([keepsWith(two, one), keepsWith(unknown, one), keepsWith(one, unknown)], [true, true, true])
+  assert.equal(keepsWith(one, one, 0), false)
+})
+
+test('the nodes that are not tested say why', () => {
+  assert.deepEqual(planOf({}, { nodes: ['n1', 'n2'] }).leftOut, [{ nodes: ['n3'], reason: 'other nodes were named' }])
+  const { leftOut } = planOf({ mode: 'bgp', objects: [anObject('v1', 'Node', 'n4')] })
+  assert.deepEqual(leftOut, [{ nodes: ['n4'], reason: 'no speaker runs on this node' }])
 })
 
 const SINGLE = aPool({ addresses: ['10.1.0.1/32'] })

@@ -143,6 +143,7 @@ test('every node gets the address from another one, and nothing is left', async 
   assert.ok(result.nodes.every(({ reachesOtherPods }) => reachesOtherPods))
   const summary = 'Clients follow the address of L2Advertisement lan to all 3 tested nodes.'
   assert.deepEqual(result.verdict, { status: 'pass', summary })
+  assert.match(world.steps.join('\n'), /^Starting the Service.*\n(Bringing .*\n)+Connecting from each node/)
   assert.deepEqual(await world.objects(), [])
 })
 
@@ -222,6 +223,10 @@ for (const [name, network, statuses, problem] of podNetworks)
     assert.equal(nodes[1]!.reachesOtherPods, network.refusing ? undefined : false)
     assert.equal(verdict.status, nodes[1]!.status)
   })
+
+test('without a Pod that starts, nothing is tested', async () => {
+  await assert.rejects(aWorld({ nodes: ['n1'], withoutImage: ['n1'] }).run(), /the test's Pods do not start: .*Pending/)
+})
 
 test('one lost connection to a Pod fails no node', async () => {
   let connections = 0

@@ -30,6 +30,27 @@ for (const [what, [wanted, actual, expected]] of Object.entries(FIELDS))
     assert.deepEqual(paths, expected)
   })
 
+test('a field is blamed on the programs that have written it, and not on those of other fields', () => {
+  const spec = (image: string) => ({
+    pods: [
+      { name: 'a', image },
+      { name: 'b', image },
+    ],
+    selector: { app: image },
+  })
+  const writer = (manager: string, fields: object) => ({ manager, fieldsV1: { 'f:spec': fields } })
+  const managedFields = [
+    writer('set', { 'f:pods': { 'k:{"name":"b"}': { 'f:image': {} } } }),
+    writer('edit', { 'f:selector': {} }),
+    writer('scale', { 'f:replicas': {} }),
+  ]
+  const fields = unmetFields(withSpec(spec('new')), withSpec(spec('old'), { metadata: { name: 'web', managedFields } }))
+  assert.deepEqual(
+    fields.map(({ path, writers }) => `${path}: ${writers}`),
+    ['spec.pods[a].image: ', 'spec.pods[b].image: set', 'spec.selector.app: edit'],
+  )
+})
+
 function changesOf(wanted: KubeObject[], live: KubeObject[], former: KubeObject[]): string[] {
   const changes = objectChanges({ objects: wanted, live, former, ignoredValues: [], pods: [] })
   return Object.entries(changes).flatMap(([name, objects]) => (objects.length > 0 ? name : []))
