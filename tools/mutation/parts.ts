@@ -5,6 +5,8 @@ export interface Part {
   readonly name: string
   readonly sources: readonly string[]
   readonly tests: readonly string[]
+  /** If it is not the usual one. */
+  readonly requiredPercent?: number
 }
 
 /** The share of mutants that the tests of each part must kill. */
@@ -81,6 +83,8 @@ export const PARTS: readonly Part[] = [
     name: 'install',
     sources: sources('src/install/**/*.ts'),
     tests: tests('src/install/**/*', 'test/contract/install/command', 'test/contract/deploy/deploy-*'),
+    // The tests with Helm, kustomize and real clusters cover much of it, and cannot count here.
+    requiredPercent: 70,
   },
   {
     name: 'failover-test',

@@ -61,8 +61,9 @@ for (const part of PARTS) {
   writeFileSync(list, `${survivors(mutants).join('\n')}\n`)
   const name = files.length === part.sources.length ? part.name : `the chosen files of ${part.name}`
   summary.push('', ...folderScores(mutants), scoreLine(`${name}; the survivors are in ${list}`, mutants))
-  if (percentKilled(mutants) < REQUIRED_PERCENT) {
-    summary.push(`failed: the tests must kill ${REQUIRED_PERCENT} % of the mutants in ${name}`)
+  const { requiredPercent = REQUIRED_PERCENT } = part
+  if (percentKilled(mutants) < requiredPercent) {
+    summary.push(`failed: the tests must kill ${requiredPercent} % of the mutants in ${name}`)
     process.exitCode = 1
   }
 }

@@ -31,8 +31,9 @@ export class RecordedCluster implements ClusterPrograms {
     return name
   }
 
-  async run(program: ClusterProgram, args: readonly string[], { input }: RunOptions = {}): Promise<string> {
+  async run(program: ClusterProgram, args: readonly string[], { input, stop }: RunOptions = {}): Promise<string> {
     const sent = typeof input === 'string' ? JSON.parse(input) : undefined
+    if (program === 'helm' && args[0] === 'upgrade') return this.#upgrade(args, stop)
     if (program === 'helm') return this.#helm(args, sent)
     if (program === 'metallbctl') return this.#metallbctl(args)
     const [, , ...words] = args
@@ -111,7 +112,6 @@ export class RecordedCluster implements ClusterPrograms {
     if (verb === 'template' && subject === 'print-values') return stringify({ values: withSetArgs(installed, args) })
     if (verb === 'template' && chartRefusal) throw new Error(chartRefusal)
     if (verb === 'template') return [...comments.map(line => `# ${line}\n`), textOf(rendered)].join('')
-    if (verb === 'upgrade') return this.#upgrade(args)
     if (history.length === 0) throw new Error('Error: release: not found')
     if (verb === 'history') return JSON.stringify(history)
     if (subject === 'metadata') return JSON.stringify({ applyMethod: this.#recording.applyMethod })
@@ -122,19 +122,24 @@ export class RecordedCluster implements ClusterPrograms {
   }
 
   /** The Job creates the entries. */
-  #upgrade(args: readonly string[]): string {
-    const { rendered = [], comments = [] } = this.#recording
+  async #upgrade(args: readonly string[], stop?: Promise<Error>): Promise<string> {
+    const { rendered = [], comments = [], upgradeFailure, stuckPod } = this.#recording
     this.#report(`helm ${args.join(' ')}`)
+    if (upgradeFailure) throw new Error(upgradeFailure)
+    if (stuckPod) {
+      this.#objects = [...this.#objects, stuckPod]
+      throw await stop
+    }
     this.#objects = [...this.#objects, ...rendered.flatMap(({ entries = [] }) => entries)]
     return ['NOTES:\nMetalLB is installed. Wait:\n\n  metallbctl status --wait', ...comments].join('\n\n')
   }
 
   #metallbctl(args: readonly string[]): string {
-    const { invalid, statusFailure } = this.#recording
+    const { invalid, statusFailure, problems = [] } = this.#recording
     if (args[0] === 'validate' && invalid) throw new Error(invalid)
     if (args[0] === 'validate') return 'The configuration is valid.'
     if (statusFailure) throw new Error(statusFailure)
-    return args.includes('--output=json') ? JSON.stringify({ problems: [], routers: [], unread: [] }) : 'STATUS'
+    return args.includes('--output=json') ? JSON.stringify({ problems, routers: [], unread: [] }) : 'STATUS'
   }
 }
 

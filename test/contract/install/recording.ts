@@ -35,6 +35,12 @@ export interface Recording {
   /** The message of a Helm that is missing, or of a chart that refuses the values. */
   readonly noHelm?: string
   readonly chartRefusal?: string
+  /** The message of a `helm upgrade` that fails. */
+  readonly upgradeFailure?: string
+  /** What `helm upgrade` creates. It then waits until it is stopped. */
+  readonly stuckPod?: KubeObject
+  /** Those of `metallbctl status`. */
+  readonly problems?: readonly object[]
   /** What admission does to every Pod but those of busybox. It refuses no Pod that has the text `unless`. */
   readonly admission?: {
     readonly refusal?: string
