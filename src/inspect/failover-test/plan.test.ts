@@ -116,7 +116,7 @@ test('connections should be kept between nodes whose agents do that, in one subn
   assert.deepEqual([racks.keepsConnections('n1', 'n2'), racks.keepsConnections('n2', 'n3')], [true, false])
 })
 
-test('an agent that does not keep connections promises nothing, and one shared subnet or an unknown one is enough', () => {
+test('an agent must keep connections, and one shared or unknown subnet is enough', () => {
   const keepsWith = (n1: object, n2: object, port = 7948) => {
     const objects = NODES.map(node => aPod('return-path', node, [`--keep-connections-port=${port}`]))
     const reports = { n1: { ...HEALTHY, ...n1 }, n2: { ...HEALTHY, ...n2 } }
