@@ -78,7 +78,8 @@ const CASES: [name: string, objects: KubeObject[], command: string, exitCode: nu
   ['1,000 more find the pool full', [...working, ...waiting], 'status', 1],
   ['all work', working, 'get addresses', 0],
   ['all work', working, 'get addresses -o yaml', 0],
-  ['all work, 3 Pods each', replicated, 'get failover', 0],
+  // No speaker answers here, so the forecast reports the times as not known.
+  ['all work, 3 Pods each', replicated, 'get failover', 2],
   ['all work', working, 'get pools', 0],
   ['all work', working, 'get nodes', 0],
   ['all work', working, `explain ${addressOf(count - 1)}`, 0],
