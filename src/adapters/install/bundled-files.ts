@@ -5,7 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { temporaryFolder } from './temporary-folder.ts'
+import { temporaryFolder } from '../system/temporary-folder.ts'
 
 export const CHARTS = { metallb: 'deploy/helm/metallb', 'print-values': 'src/adapters/install/print-values' }
 export const CTR_SCRIPT = 'src/adapters/install/node-ctr.sh'

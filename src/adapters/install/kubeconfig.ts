@@ -6,8 +6,8 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { pluginPolicy } from '../kube/index.ts'
+import { temporaryFolder } from '../system/temporary-folder.ts'
 import { exec, outputsOf } from './programs.ts'
-import { temporaryFolder } from './temporary-folder.ts'
 
 export interface Kubeconfig {
   /** Only the user can read it, and it is removed when this process ends. */

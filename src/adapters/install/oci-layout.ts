@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { packTar } from 'modern-tar'
 import { unpackTar } from 'modern-tar/fs'
-import { temporaryFolder } from './temporary-folder.ts'
+import { temporaryFolder } from '../system/temporary-folder.ts'
 
 export const NAME_ANNOTATION = 'org.opencontainers.image.ref.name'
 const GZIP_MAGIC = 0x1f8b

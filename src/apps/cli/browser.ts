@@ -1,5 +1,9 @@
 /** Opens a URL in the user's browser. */
 import { spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { temporaryFolder } from '../../adapters/system/temporary-folder.ts'
 
 export interface Surroundings {
   readonly platform: NodeJS.Platform
@@ -15,13 +19,23 @@ export function browserCommand({ platform, env, isTerminal }: Surroundings): str
   return env.DISPLAY || env.WAYLAND_DISPLAY ? ['xdg-open'] : undefined
 }
 
+/**
+ * Every user of a machine can read a command line, and the URL has a token. So the browser gets the URL of a file that
+ * leads there. Only this user can read it, and it is removed when this process ends.
+ */
+export function writeRedirect(url: string): string {
+  const file = join(temporaryFolder(), 'console.html')
+  writeFileSync(file, `<!doctype html><meta http-equiv="refresh" content="0; url=${url}">`, { mode: 0o600 })
+  return pathToFileURL(file).href
+}
+
 /** A failure is not reported: the caller prints the URL anyway. */
 export function openBrowser(url: string): void {
   const { platform, env, stdout } = process
   const [program, ...args] = browserCommand({ platform, env, isTerminal: stdout.isTTY === true }) ?? []
   if (program === undefined) return
   // Detached, so that Ctrl-C does not end the browser too.
-  spawn(program, [...args, url], { stdio: 'ignore', detached: true })
+  spawn(program, [...args, writeRedirect(url)], { stdio: 'ignore', detached: true })
     .on('error', () => {})
     .unref()
 }

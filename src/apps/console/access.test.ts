@@ -14,7 +14,7 @@ const kindOf = ({ kind }: Admission) => kind
 function login() {
   const admission = get(access.query)
   assert.ok(admission.kind === 'login')
-  assert.match(admission.cookie, /; HttpOnly; SameSite=Strict$/)
+  assert.match(admission.cookie, /; HttpOnly; SameSite=Lax$/)
   return { folder: admission.location, cookie: admission.cookie.split(';')[0]! }
 }
 

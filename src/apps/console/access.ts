@@ -52,7 +52,8 @@ export class PageAccess {
     if (!isSame(token, this.#token)) return refused(HOW)
     this.#token = secret()
     this.#onLogin()
-    const cookie = `${COOKIE}=${this.#cookie}; Path=${this.folder}; HttpOnly; SameSite=Strict`
+    // With Strict, a browser that comes from a file would not send the cookie after the redirect.
+    const cookie = `${COOKIE}=${this.#cookie}; Path=${this.folder}; HttpOnly; SameSite=Lax`
     return { kind: 'login', location: this.folder, cookie }
   }
 }

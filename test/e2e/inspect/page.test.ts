@@ -1,8 +1,10 @@
 /** The page of `metallbctl ui` in Chromium, on generated clusters. page.slow.test.ts checks all views. */
 import assert from 'node:assert/strict'
+import { statSync } from 'node:fs'
 import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
+import { writeRedirect } from '../../../src/apps/cli/browser.ts'
 import { object, pool, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
 import {
   accessibilityFaults,
@@ -167,6 +169,14 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
       assert.match(answer.headers()['content-security-policy']!, /^default-src 'none'; script-src 'self'; /)
       const rebound = { host: '127.0.0.1', port, path: pathname, headers: { host: `example.com:${port}` } }
       assert.equal(await new Promise(resolve => request(rebound, ({ statusCode }) => resolve(statusCode)).end()), 403)
+    })
+
+    test('a file that only its owner can read leads the browser to the page', async t => {
+      const file = new URL(writeRedirect(server.address()))
+      assert.equal(statSync(file).mode & 0o077, 0)
+      const opened = await openPage(browser, file.href)
+      t.after(() => opened.close())
+      await opened.locator('main h1').waitFor()
     })
   }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 /** Only the user can read it, and it is removed when this process ends. */
 export function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'metallb-install-'))
+  const folder = mkdtempSync(join(tmpdir(), 'metallb-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
