@@ -3319,7 +3319,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -3343,9 +3343,6 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3358,7 +3355,6 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -3460,21 +3456,6 @@ spec:
         secret:
           defaultMode: 420
           secretName: frr-k8s-webhook-server-cert
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app: metallb
-    component: controller
-  name: controller
-  namespace: metallb-system
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -3799,7 +3780,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -3831,9 +3812,6 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3862,7 +3840,6 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

@@ -2398,7 +2398,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2422,9 +2422,6 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2437,7 +2434,6 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2449,21 +2445,6 @@ spec:
         secret:
           defaultMode: 420
           secretName: metallb-webhook-cert
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app: metallb
-    component: controller
-  name: controller
-  namespace: metallb-system
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -2521,7 +2502,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2553,9 +2534,6 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2685,7 +2663,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2694,14 +2672,13 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics
           name: metrics
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 5

@@ -2476,7 +2476,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2528,20 +2528,107 @@ spec:
           defaultMode: 420
           secretName: metallb-webhook-cert
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
 metadata:
   labels:
     app: metallb
-    component: controller
-  name: controller
-  namespace: metallb-system
+  name: metallb-system-fast-endpoint-removal
 spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.?username.orValue('') == 'system:serviceaccount:metallb-system:controller'
+    name: controller
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - pods/status
+  validations:
+  - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
+      name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
+      == variables.old.metadata[?name]))'
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: '[variables.new.status, variables.old.status].all(fields, fields.all(name,
+      name in [''conditions''] || variables.new.status[?name] == variables.old.status[?name]))'
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: variables.new.status.conditions.filter(c, c.type != 'Ready') == variables.old.status.conditions.filter(c,
+      c.type != 'Ready')
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: variables.new.status.conditions.all(c, c.type != 'Ready' || c.status
+      == 'False')
+    message: MetalLB's controller may only mark a Pod as not ready
+  variables:
+  - expression: dyn(object)
+    name: new
+  - expression: dyn(oldObject)
+    name: old
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-remove-backend-endpoints
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.?username.orValue('') == 'system:serviceaccount:metallb-system:controller'
+    name: controller
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - discovery.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - endpointslices
+  validations:
+  - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
+      name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
+      == variables.old.metadata[?name]))'
+    message: MetalLB's controller may only change the conditions of endpoints
+  - expression: '[variables.new, variables.old].all(fields, fields.all(name, name
+      in [''metadata'', ''endpoints''] || variables.new[?name] == variables.old[?name]))'
+    message: MetalLB's controller may only change the conditions of endpoints
+  - expression: variables.new.endpoints.map(e, [e.?addresses, e.?hostname, e.?nodeName,
+      e.?zone, e.?targetRef, e.?hints]) == variables.old.endpoints.map(e, [e.?addresses,
+      e.?hostname, e.?nodeName, e.?zone, e.?targetRef, e.?hints])
+    message: MetalLB's controller may only change the conditions of endpoints
+  variables:
+  - expression: dyn(object)
+    name: new
+  - expression: dyn(oldObject)
+    name: old
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-fast-endpoint-removal
+spec:
+  policyName: metallb-system-fast-endpoint-removal
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-remove-backend-endpoints
+spec:
+  policyName: metallb-system-remove-backend-endpoints
+  validationActions:
+  - Deny
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -2588,7 +2675,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 2
           httpGet:
@@ -2684,7 +2771,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:

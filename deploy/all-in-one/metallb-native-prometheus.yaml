@@ -2355,7 +2355,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2379,9 +2379,6 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2394,7 +2391,6 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2406,21 +2402,6 @@ spec:
         secret:
           defaultMode: 420
           secretName: metallb-webhook-cert
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app: metallb
-    component: controller
-  name: controller
-  namespace: metallb-system
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -2472,7 +2453,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2504,9 +2485,6 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2535,7 +2513,6 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

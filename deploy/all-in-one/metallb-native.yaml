@@ -2247,7 +2247,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2271,9 +2271,6 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2286,7 +2283,6 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2298,21 +2294,6 @@ spec:
         secret:
           defaultMode: 420
           secretName: metallb-webhook-cert
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  labels:
-    app: metallb
-    component: controller
-  name: controller
-  namespace: metallb-system
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -2364,7 +2345,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/speaker:0.8.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2396,9 +2377,6 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
-        resources:
-          requests:
-            cpu: 25m
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2427,7 +2405,6 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

@@ -2877,16 +2877,6 @@ rules:
   - list
   - patch
 - apiGroups:
-  - policy
-  resources:
-  - poddisruptionbudgets
-  verbs:
-  - create
-  - delete
-  - get
-  - list
-  - patch
-- apiGroups:
   - ""
   resources:
   - pods
@@ -3791,10 +3781,10 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: CONTROLLER_IMAGE
-          value: metallb-ts/controller:0.8.0
+          value: placeholder.invalid/metallb-ts/controller:0.8.0
         - name: SPEAKER_IMAGE
-          value: metallb-ts/speaker:0.8.0
-        image: metallb-ts/controller:0.8.0
+          value: placeholder.invalid/metallb-ts/speaker:0.8.0
+        image: placeholder.invalid/metallb-ts/controller:0.8.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -3823,3 +3813,105 @@ spec:
         runAsNonRoot: true
         runAsUser: 65534
       serviceAccountName: operator
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-fast-endpoint-removal
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.?username.orValue('') == 'system:serviceaccount:metallb-system:controller'
+    name: controller
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - pods/status
+  validations:
+  - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
+      name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
+      == variables.old.metadata[?name]))'
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: '[variables.new.status, variables.old.status].all(fields, fields.all(name,
+      name in [''conditions''] || variables.new.status[?name] == variables.old.status[?name]))'
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: variables.new.status.conditions.filter(c, c.type != 'Ready') == variables.old.status.conditions.filter(c,
+      c.type != 'Ready')
+    message: MetalLB's controller may only mark a Pod as not ready
+  - expression: variables.new.status.conditions.all(c, c.type != 'Ready' || c.status
+      == 'False')
+    message: MetalLB's controller may only mark a Pod as not ready
+  variables:
+  - expression: dyn(object)
+    name: new
+  - expression: dyn(oldObject)
+    name: old
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-remove-backend-endpoints
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.?username.orValue('') == 'system:serviceaccount:metallb-system:controller'
+    name: controller
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - discovery.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - endpointslices
+  validations:
+  - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
+      name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
+      == variables.old.metadata[?name]))'
+    message: MetalLB's controller may only change the conditions of endpoints
+  - expression: '[variables.new, variables.old].all(fields, fields.all(name, name
+      in [''metadata'', ''endpoints''] || variables.new[?name] == variables.old[?name]))'
+    message: MetalLB's controller may only change the conditions of endpoints
+  - expression: variables.new.endpoints.map(e, [e.?addresses, e.?hostname, e.?nodeName,
+      e.?zone, e.?targetRef, e.?hints]) == variables.old.endpoints.map(e, [e.?addresses,
+      e.?hostname, e.?nodeName, e.?zone, e.?targetRef, e.?hints])
+    message: MetalLB's controller may only change the conditions of endpoints
+  variables:
+  - expression: dyn(object)
+    name: new
+  - expression: dyn(oldObject)
+    name: old
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-fast-endpoint-removal
+spec:
+  policyName: metallb-system-fast-endpoint-removal
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-remove-backend-endpoints
+spec:
+  policyName: metallb-system-remove-backend-endpoints
+  validationActions:
+  - Deny

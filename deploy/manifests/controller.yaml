@@ -1,19 +1,4 @@
 # Written by tools/generate/manifests.ts from deploy/helm/metallb; change it there.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: controller
-  namespace: metallb-system
-  labels:
-    app: metallb
-    component: controller
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: metallb
-      component: controller
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -53,7 +38,6 @@ spec:
         fsGroup: 65534
         runAsNonRoot: true
         runAsUser: 65534
-      priorityClassName: metallb-system-controller
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -66,7 +50,7 @@ spec:
                     component: controller
       containers:
         - name: controller
-          image: metallb-ts/controller:0.8.0
+          image: placeholder.invalid/metallb-ts/controller:0.8.0
           args:
             - --port=9120
             - --log-level=info
@@ -101,9 +85,6 @@ spec:
             periodSeconds: 5
             successThreshold: 1
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

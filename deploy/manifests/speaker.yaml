@@ -39,7 +39,6 @@ spec:
       terminationGracePeriodSeconds: 5
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       hostNetwork: true
       tolerations:
         - key: node-role.kubernetes.io/master
@@ -50,7 +49,7 @@ spec:
           effect: NoSchedule
       containers:
         - name: speaker
-          image: metallb-ts/speaker:0.8.0
+          image: placeholder.invalid/metallb-ts/speaker:0.8.0
           args:
             - --port=9120
             - --log-level=info
@@ -115,9 +114,6 @@ spec:
             periodSeconds: 10
             successThreshold: 1
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

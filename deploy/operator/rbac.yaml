@@ -10,7 +10,6 @@ rules:
   - { apiGroups: [metallb.io], resources: [metallbs/status], verbs: [patch] }
   - { apiGroups: [apps], resources: [deployments, daemonsets], verbs: [create, delete, get, list, patch, watch] }
   - { apiGroups: [''], resources: [configmaps, secrets, services], verbs: [create, delete, get, list, patch] }
-  - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, get, list, patch] }
   - { apiGroups: [''], resources: [pods], verbs: [get] }
   # To find fields of a newer release.
   - apiGroups: [metallb.io]

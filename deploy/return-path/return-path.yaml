@@ -24,7 +24,6 @@ spec:
     spec:
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       hostNetwork: true
       tolerations:
         - key: node-role.kubernetes.io/master
@@ -37,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: return-path
-          image: metallb-ts/speaker:0.8.0
+          image: placeholder.invalid/metallb-ts/speaker:0.8.0
           command:
             - /return-path
           args:
@@ -73,9 +72,6 @@ spec:
               path: /readyz
               port: 17474
               host: 127.0.0.1
-          resources:
-            requests:
-              cpu: 25m
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

@@ -7,6 +7,7 @@ metadata:
 spec:
   template:
     spec:
+      priorityClassName: metallb-system-speaker
       containers:
         - name: speaker
           resources:

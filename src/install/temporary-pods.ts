@@ -1,7 +1,9 @@
 /** The Pods that this command starts itself, and removes again. */
 import type { Pod, Workload } from './objects.ts'
 
-export const IMPORT_IMAGE = 'docker.io/library/busybox:1.37'
+/** It gets the power of root on each node, so a digest fixes its contents: that of the index for all architectures. */
+export const IMPORT_IMAGE =
+  'docker.io/library/busybox:1.37.0@sha256:9db7b59979c38555a39def84a31fb98b5296952f9e3afd4f6f11f05b07adfab0'
 export const IMPORT_APP = 'metallb-image-import'
 export const IMPORT_SELECTOR = `--selector=app=${IMPORT_APP}`
 /** If this command is killed, the Pod ends by itself. */

@@ -5,7 +5,6 @@ export interface Values {
   readonly acceptLoss?: string
   readonly addresses?: readonly string[]
   readonly configuration?: { l2Advertisements?: { default?: object | false | null } }
-  readonly crds?: { keep?: boolean }
   readonly highAvailability?: boolean
   readonly keepConnections?: { enabled?: boolean | null }
   readonly avoidDeadNodes?: { enabled?: boolean | null }
@@ -44,14 +43,12 @@ export interface Defaults {
 }
 
 /** Each is left out if the user has that value, because `--set` would override files and the installed values. */
-export function defaultSettings(values: Values, { highAvailability, bgpMode }: Defaults, nodeCount: number): Setting[] {
+export function defaultSettings(values: Values, { highAvailability, bgpMode }: Defaults): Setting[] {
   const settings: Setting[] = []
   if (values.highAvailability === undefined) settings.push(['highAvailability', highAvailability])
   if (values.frrk8s?.enabled === undefined)
     settings.push(['frrk8s.enabled', bgpMode === 'frr-k8s' && !values.frrk8s?.external])
   if (values.speaker?.frr?.enabled === undefined && bgpMode === 'frr') settings.push(['speaker.frr.enabled', true])
-  // The disruption budget of two replicas would block a drain of the only node.
-  if (values.controller?.replicas === undefined && nodeCount === 1) settings.push(['controller.replicas', 1])
   return settings
 }
 

@@ -27,6 +27,8 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['helm-newest', 'containers', 'traffic', 'dead-node', 'stopped-node'],
   },
   { name: 'switch', nodes: 2, proxy: 'nftables', scenarios: ['helm-upgrade', 'return-path'] },
+  { name: 'last-release', nodes: 2, proxy: 'nftables', scenarios: ['last-release'] },
+  { name: 'defaults', nodes: 2, proxy: 'nftables', scenarios: ['safe-defaults', 'patch-policies'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'] },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['frr', 'frr-k8s'] },

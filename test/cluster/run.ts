@@ -39,6 +39,7 @@ import { type Installation, nameOf, ROWS } from './install/deploy-switch/table.t
 const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   releases: RELEASES,
   'helm-upgrade': [LAST_RELEASE],
+  'last-release': [LAST_RELEASE],
   'full-node': [releaseAt('9457ba49')],
   'second-day': [releaseAt('669e073f')],
   'last-address': [releaseAt('cf5a8bad')],
@@ -115,6 +116,7 @@ async function buildImages({ name, images, scenarios, rows = [], installations =
     if (!(await areImagesCurrent([OWN]))) throw new Error(`the cluster '${name}' needs a checkout without changes`)
     return [await busyboxArchive(), ...ofUpstream]
   }
+  if (scenarios.includes('last-release')) await cloneRelease(LAST_RELEASE)
   if (images === 'frr') archives.push(await frrArchive())
   if (images === 'upstream' && !needsUpstream().skip) archives.push(await upstreamArchive())
   if (scenarios.includes('registry')) await publishReleases(2)

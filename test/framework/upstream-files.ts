@@ -53,7 +53,7 @@ export function readUpstream(file: ReleaseFile, version = newestUpstream()): str
 
 /** Replaces only the images in a file of upstream. */
 export function withOurImages(text: string): string {
-  return text.replaceAll(/image: \S+\/(controller|speaker):\S+/g, 'image: metallb-ts/$1:upstream')
+  return text.replaceAll(/image: \S+\/(controller|speaker):\S+/g, 'image: placeholder.invalid/metallb-ts/$1:upstream')
 }
 
 function nearestRelease(version: string): string {

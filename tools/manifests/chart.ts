@@ -29,8 +29,6 @@ const VALUES = [
 /** Texts that differ by more than the prefix. */
 const RENAMED = new Map([
   [`${PREFIX}-prometheus`, 'prometheus-k8s'],
-  [`${NAMESPACE}-${PREFIX}-speaker`, `${NAMESPACE}-speaker`],
-  [`${NAMESPACE}-${PREFIX}-controller`, `${NAMESPACE}-controller`],
   ['bgppeervalidationwebhook.metallb.io', 'bgppeersvalidationwebhook.metallb.io'],
   ['app.kubernetes.io/name=metallb,app.kubernetes.io/component=speaker', 'app=metallb,component=speaker'],
 ])
@@ -43,7 +41,7 @@ export function render(template: string, values: readonly string[] = []): Render
 
 /** `JSON.parse` calls it for every value, the innermost first. */
 function asInManifests(_key: string, value: unknown): unknown {
-  if (typeof value === 'string') return RENAMED.get(value) ?? value.replace(new RegExp(`^${PREFIX}[-:]`), '')
+  if (typeof value === 'string') return RENAMED.get(value) ?? value.replace(new RegExp(`${PREFIX}[-:]`), '')
   if (!isFields(value)) return value
   if ('app.kubernetes.io/name' in value) return labelsOf(value)
   if (value.kind === 'ClusterRole' || value.kind === 'ClusterRoleBinding') {

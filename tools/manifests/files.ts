@@ -2,7 +2,7 @@
 import { render } from './chart.ts'
 import * as frrK8s from './frr-k8s.ts'
 import type { Rendered } from './helm.ts'
-import { addedArguments, patches } from './patch.ts'
+import { addedArguments, patches, priorityPatch } from './patch.ts'
 
 const FRR = ['speaker.frr.enabled=true']
 const FRR_K8S = ['frrk8s.enabled=true']
@@ -49,18 +49,22 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'frr-k8s/daemon/rbac.yaml': frrK8s.rbac(),
     'frr-k8s/daemon/webhook.yaml': frrK8s.webhook(),
     'fast-endpoint-removal/controller.yaml': [addedArguments(controller, render('controller', REMOVAL))],
-    'fast-endpoint-removal/role/role.yaml': ofKind(removal, /Role$/),
-    'fast-endpoint-removal/binding.yaml': ofKind(removal, /Binding$/),
+    'fast-endpoint-removal/role/role.yaml': ofKind(removal, /Role$|Policy/),
+    'fast-endpoint-removal/binding.yaml': ofKind(removal, /RoleBinding$/),
     'remove-backend-endpoints/controller.yaml': [
       addedArguments(render('controller', REMOVAL), render('controller', BACKENDS)),
     ],
-    'remove-backend-endpoints/role/role.yaml': ofKind(backends, /Role$/),
-    'remove-backend-endpoints/binding.yaml': ofKind(backends, /Binding$/),
+    'remove-backend-endpoints/role/role.yaml': ofKind(backends, /Role$|Policy/),
+    'remove-backend-endpoints/binding.yaml': ofKind(backends, /RoleBinding$/),
     'high-availability/controller.yaml': [
       addedArguments(render('controller', BACKENDS), render('controller', HIGH_AVAILABILITY)),
     ],
-    'speaker-priority/class/class.yaml': render('priority-class'),
-    'speaker-priority/speaker.yaml': patches(speaker, render('speaker', PRIORITY)),
+    'high-availability/controller-priority.yaml': [priorityPatch(render('controller', HIGH_AVAILABILITY))],
+    'high-availability/speaker-priority.yaml': [priorityPatch(render('speaker', HIGH_AVAILABILITY))],
+    'high-availability/return-path-priority.yaml': [priorityPatch(render('return-path', HIGH_AVAILABILITY))],
+    'speaker-priority/class/class.yaml': render('priority-class', PRIORITY),
+    'speaker-priority/controller.yaml': [priorityPatch(render('controller', PRIORITY))],
+    'speaker-priority/speaker.yaml': [priorityPatch(render('speaker', PRIORITY))],
     'networkpolicies/controller.yaml': named(policies, 'controller'),
     'networkpolicies/default-deny.yaml': named(policies, 'default-deny'),
     'networkpolicies/operator.yaml': [operatorPolicy()],

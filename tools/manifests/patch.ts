@@ -25,11 +25,26 @@ export function addedArguments(before: readonly Rendered[], after: readonly Rend
     .map(value => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }))
 }
 
-function argumentsOf(objects: readonly Rendered[]): string[] {
-  const spec = objects.find(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')!.spec as {
-    template: PodTemplate
+/** A strategic merge patch with only the PriorityClass and the resources of the workload. */
+export function priorityPatch(objects: readonly Rendered[]): Fields {
+  const { apiVersion, kind, metadata, spec } = workloadIn(objects)
+  const { priorityClassName, containers } = spec.template.spec
+  const { name, resources } = containers[0]!
+  return {
+    apiVersion,
+    kind,
+    metadata: { name: metadata.name, namespace: metadata.namespace },
+    spec: { template: { spec: { priorityClassName, containers: [{ name, resources }] } } },
   }
-  return spec.template.spec.containers[0]!.args ?? []
+}
+
+function workloadIn(objects: readonly Rendered[]) {
+  const workload = objects.find(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
+  return workload as Rendered & { spec: { template: PodTemplate } }
+}
+
+function argumentsOf(objects: readonly Rendered[]): string[] {
+  return workloadIn(objects).spec.template.spec.containers[0]!.args ?? []
 }
 
 function difference(before: unknown, after: unknown): unknown {

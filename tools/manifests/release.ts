@@ -1,6 +1,7 @@
 /** The chart and the all-in-one files of a release: those of deploy/, with its registry and version. */
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { PLACEHOLDER_REGISTRY } from '../../src/core/kubernetes/images.ts'
 import { chartWithVersion, withImages } from './version.ts'
 
 const DEPLOY = join(import.meta.dirname, '../../deploy')
@@ -14,7 +15,7 @@ interface Release {
 export function writeChart(folder: string, { registry, version }: Release): void {
   cpSync(join(DEPLOY, 'helm/metallb'), folder, { recursive: true })
   rewrite(join(folder, 'Chart.yaml'), text => chartWithVersion(text, version))
-  rewrite(join(folder, 'values.yaml'), text => text.replaceAll('repository: metallb-ts/', `repository: ${registry}/`))
+  rewrite(join(folder, 'values.yaml'), text => text.replaceAll(PLACEHOLDER_REGISTRY, registry))
 }
 
 export function writeAllInOne(folder: string, { registry, version }: Release): void {

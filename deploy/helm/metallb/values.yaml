@@ -220,7 +220,7 @@ controller:
     # Replaces the host of the repository, or is put before one that has none. Not in upstream's chart.
     registry:
     # The image without its tag. In a checkout this is a placeholder, which you must replace.
-    repository: metallb-ts/controller
+    repository: placeholder.invalid/metallb-ts/controller
     # If empty, the tag is the chart's appVersion.
     tag:
     # One of Always, IfNotPresent and Never.
@@ -317,7 +317,7 @@ speaker:
     # Replaces the host of the repository, or is put before one that has none. Not in upstream's chart.
     registry:
     # The image without its tag. In a checkout this is a placeholder, which you must replace.
-    repository: metallb-ts/speaker
+    repository: placeholder.invalid/metallb-ts/speaker
     # If empty, the tag is the chart's appVersion.
     tag:
     # One of Always, IfNotPresent and Never.
@@ -339,7 +339,8 @@ speaker:
   # The container's capabilities. Add SYS_NICE for a busy node, and NET_BIND_SERVICE to listen on port 179. Not in upstream's chart.
   capabilities: [NET_RAW]
   # With true, speakers get a CPU request of 100m, controllers and node agents one of 25m, and all a PriorityClass, unless you set
-  # your own. If empty, they get them unless Helm sees a quota or a full node. Not in upstream's chart.
+  # your own. If empty, they get them where Helm sees room and no quota. If it cannot see the cluster, they get them only with
+  # highAvailability. Not in upstream's chart.
   prioritize:
   # The container's requests and limits.
   resources: {}
@@ -439,8 +440,8 @@ returnPath:
   # The node agent's requests and limits.
   resources: {}
 
-# The node agent keeps open TCP connections when their address moves. Its probes can shut a protected switch port: see
-# docs/guide/requirements.md. Not in upstream's chart.
+# The node agent keeps open TCP connections when their address moves. See docs/guide/high-availability.md. Not in
+# upstream's chart.
 keepConnections:
   # Set true or false. If empty, it follows highAvailability.
   enabled:
@@ -476,8 +477,8 @@ crds:
   enabled: true
   # What the API server does with MetalLB's objects while no controller answers: Fail or Ignore.
   validationFailurePolicy: Fail
-  # Keep the definitions, and with them all pools, peers and advertisements, when the release is removed. Not in upstream's chart.
-  keep: false
+  # Keeps MetalLB's CRDs, and with them all pools, peers and advertisements, when the release is removed. Not in upstream's chart.
+  keep: true
 
 # frr-k8s runs the routing daemon FRR on each node. Without it and without speaker.frr, the speakers run BGP themselves.
 frrk8s:

@@ -6,7 +6,7 @@ resources:
   - ../../frr-k8s
   - ../../return-path
 patches:
-  - target: { kind: ConfigMap|Secret|Service|PodDisruptionBudget|Deployment|DaemonSet|ValidatingWebhookConfiguration }
+  - target: { kind: ConfigMap|Secret|Service|Deployment|DaemonSet|ValidatingWebhookConfiguration }
     patch: |
       $patch: delete
       apiVersion: v1

@@ -2,6 +2,7 @@
 import { LeaderElection } from '../../adapters/kube/index.ts'
 import { BGP_BACKENDS, type BgpBackend, daemonSets, deployments, metalLBs } from '../../api/index.ts'
 import { Operator, type OperatorSettings } from '../../control/operator/index.ts'
+import { PLACEHOLDER_REGISTRY } from '../../core/kubernetes/images.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { type OperatorFlags, operatorFlags } from './flags.ts'
 import { flavours } from './flavours.ts'
@@ -56,8 +57,8 @@ function settingsOf(flags: OperatorFlags, namespace: string): OperatorSettings {
   return {
     namespace,
     images: {
-      'metallb-ts/controller': flags['controller-image'],
-      'metallb-ts/speaker': flags['speaker-image'],
+      [`${PLACEHOLDER_REGISTRY}/controller`]: flags['controller-image'],
+      [`${PLACEHOLDER_REGISTRY}/speaker`]: flags['speaker-image'],
       'quay.io/frrouting/frr': flags['frr-image'],
       'quay.io/metallb/frr-k8s': flags['frr-k8s-image'],
     },

@@ -101,7 +101,7 @@ const CASES: [name: string, MetalLBSpec, changes: object, Partial<OperatorSettin
     'the images of the operator',
     {},
     { [`${SPEAKER}/image`]: 'mine/speaker:2', '/speaker/spec/containers/1/image': 'mine/sidecar:2' },
-    { images: { 'metallb-ts/speaker': 'mine/speaker:2', sidecar: 'mine/sidecar:2', frr: '' } },
+    { images: { 'placeholder.invalid/metallb-ts/speaker': 'mine/speaker:2', sidecar: 'mine/sidecar:2', frr: '' } },
   ],
 ]
 for (const [name, spec, changes, settings] of CASES)

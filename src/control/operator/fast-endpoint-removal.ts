@@ -1,6 +1,6 @@
 /**
  * The permissions for `spec.fastEndpointRemoval` and `spec.removeBackendEndpoints`. Their ClusterRoles are installed
- * with the operator, which may bind them.
+ * with the operator, which may bind them. So are the admission policies that limit them, which it may not change.
  */
 import type { MetalLBSpec } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'

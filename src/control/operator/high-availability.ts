@@ -13,8 +13,12 @@ export function withHighAvailability(spec: MetalLBSpec): MetalLBSpec {
   }
 }
 
-/** Undefined for the controller's default. A resource may also turn on the options for the node agent one by one. */
+/** A resource may also turn on the options for the node agent one by one. */
+export function isHighlyAvailable(spec: MetalLBSpec): boolean {
+  return Boolean(spec.highAvailability || (spec.keepConnections && spec.avoidDeadNodes))
+}
+
+/** Undefined for the controller's default. */
 export function removalDelayOf(spec: MetalLBSpec): string | undefined {
-  const isHighlyAvailable = spec.highAvailability || (spec.keepConnections && spec.avoidDeadNodes)
-  return spec.endpointRemovalDelay || (isHighlyAvailable ? '4s' : undefined)
+  return spec.endpointRemovalDelay || (isHighlyAvailable(spec) ? '4s' : undefined)
 }

@@ -10,21 +10,12 @@ import {
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/kubernetes/object.ts'
 import { clusterRoleBindings, isRemovalBinding } from './fast-endpoint-removal.ts'
 
-const podDisruptionBudgets: ResourceType = {
-  group: 'policy',
-  version: 'v1',
-  kind: 'PodDisruptionBudget',
-  plural: 'poddisruptionbudgets',
-  namespaced: true,
-}
-
 /** In the order in which they are applied: what Pods need comes before the Pods. */
 export const APPLIED: readonly ResourceType[] = [
   clusterRoleBindings,
   configMaps,
   secrets,
   services as ResourceType,
-  podDisruptionBudgets,
   deployments as ResourceType,
   daemonSets as ResourceType,
   validatingWebhookConfigurations,

@@ -10,6 +10,7 @@ const CONTROLLER_CLASS = 'metallb-system-controller'
 const REQUEST = { requests: { cpu: '100m' } }
 const SMALL_REQUEST = { requests: { cpu: '25m' } }
 const NEITHER = [undefined, undefined]
+const WORKLOADS = ['speaker', 'controller', 'return-path']
 const metadata = { namespace, name: 'own' }
 
 function settingsOf({ kube }: OperatorSetup, name = 'speaker'): unknown[] {
@@ -18,8 +19,15 @@ function settingsOf({ kube }: OperatorSetup, name = 'speaker'): unknown[] {
   return [spec.priorityClassName, spec.containers[0]!.resources]
 }
 
+test('workloads get class and request only when high availability is turned on', async () => {
+  const setup = await installed({ ping: true })
+  for (const name of WORKLOADS) assert.deepEqual(settingsOf(setup, name), NEITHER)
+  await setup.request({ ping: true, highAvailability: true })
+  for (const name of WORKLOADS) assert.notDeepEqual(settingsOf(setup, name), NEITHER)
+})
+
 test('new workloads get class and request, and keep them under a later quota', async () => {
-  const setup = await installed({ bgpBackend: 'frr-k8s', ping: true })
+  const setup = await installed({ bgpBackend: 'frr-k8s', highAvailability: true })
   setup.kube.put(POD_POLICIES[0]!, { metadata })
   await setup.lead()
   assert.deepEqual(settingsOf(setup), [CLASS, REQUEST])
@@ -33,10 +41,10 @@ for (const type of POD_POLICIES)
     const setup = new OperatorSetup()
     setup.kube.put(type, { metadata })
     await setup.lead()
-    await setup.request({ ping: true })
+    await setup.request({ highAvailability: true })
     setup.kube.remove(type, metadata)
     await setup.lead()
-    for (const name of ['speaker', 'controller', 'return-path']) assert.deepEqual(settingsOf(setup, name), NEITHER)
+    for (const name of WORKLOADS) assert.deepEqual(settingsOf(setup, name), NEITHER)
     const controller = structuredClone(setup.kube.peek(deployments, { namespace, name: 'controller' })!)
     Object.assign(controller.spec.template.spec.containers[0]!, { image: 'former' })
     setup.kube.put(deployments, controller)
@@ -50,7 +58,7 @@ test('with the Role of 0.1.0 the operator installs speakers without them', async
     if (/resourcequotas|limitranges/.test(plural)) throw new KubeError('FORBIDDEN', 'no')
   }
   await setup.lead()
-  await setup.request({})
+  await setup.request({ highAvailability: true })
   assert.deepEqual(settingsOf(setup), NEITHER)
 })
 
@@ -62,12 +70,16 @@ const OWN: [PodSettings, unknown[]][] = [
 ]
 for (const [speakerConfig, wanted] of OWN)
   test(`${JSON.stringify(speakerConfig)} stays`, async () => {
-    assert.deepEqual(settingsOf(await installed({ speakerConfig })), wanted)
+    assert.deepEqual(settingsOf(await installed({ highAvailability: true, speakerConfig })), wanted)
   })
 
 test('controllers and node agents have their own resources', async () => {
   const [small, large] = [{ limits: { cpu: '10m' } }, { requests: { cpu: '1' } }]
-  const setup = await installed({ ping: true, controllerConfig: { resources: small }, nodeAgentResources: large })
+  const setup = await installed({
+    highAvailability: true,
+    controllerConfig: { resources: small },
+    nodeAgentResources: large,
+  })
   assert.deepEqual(settingsOf(setup, 'controller'), [CONTROLLER_CLASS, small])
   assert.deepEqual(settingsOf(setup, 'return-path'), [CLASS, large])
 })

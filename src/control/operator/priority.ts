@@ -1,18 +1,26 @@
 /**
- * Pods without a CPU request lose the processor first on a busy node. The manifests give them one, and a PriorityClass
- * with which they get their place on a full node. Both are left out where the namespace could refuse such Pods.
+ * Pods without a CPU request lose the processor first on a busy node. With high availability they get one, and a
+ * PriorityClass with which they get their place on a full node. That can evict another Pod, and the operator does not
+ * look for room, so a plain installation has neither. Both are also left out where the namespace could refuse such Pods.
  */
 import type { DaemonSetResource, DeploymentResource, MetalLBSpec, PodSettings, PodTemplate } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
+import { isHighlyAvailable } from './high-availability.ts'
 import { ifPermitted } from './requests.ts'
 
 export const SPEAKER_CLASS = 'metallb-system-speaker'
 /** It never preempts. In 0.6.0 the controllers have the class of the speakers. */
 export const CONTROLLER_CLASS = 'metallb-system-controller'
+/** What each Pod requests with deploy/high-availability. */
+export const SMALL_CPU_REQUEST = '25m'
 /** By the name of the workload, as with deploy/speaker-priority. */
-const CPU_REQUESTS: Readonly<Record<string, string>> = { speaker: '100m', controller: '25m', 'return-path': '25m' }
+const CPU_REQUESTS: Readonly<Record<string, string>> = {
+  speaker: '100m',
+  controller: SMALL_CPU_REQUEST,
+  'return-path': SMALL_CPU_REQUEST,
+}
 
 /** Their objects can make the API server refuse a Pod for its class or its request. */
 export const POD_POLICIES: readonly ResourceType[] = [
@@ -36,7 +44,7 @@ export async function hasNoPolicies(kube: KubeApi, namespace: string): Promise<b
 
 /**
  * A running workload keeps class and request, because a later quota may demand them. Otherwise it gets them only with a
- * new image, so that the removal of a quota restarts no Pods.
+ * new image or new flags, so that the removal of a quota restarts no Pods.
  */
 export function withPriority(
   object: KubeObject,
@@ -48,8 +56,9 @@ export function withPriority(
   if (cpu === undefined) return object
   const live = running.find(({ metadata }) => metadata.name === name)?.spec.template
   return withPods(object, pod => {
-    const hasNewImage = live === undefined || mainOf(live, name)?.image !== mainOf(pod, name)?.image
-    const isPrioritized = isOurClass(live?.spec.priorityClassName) || (mayAdd && hasNewImage)
+    const restartsAnyway = live === undefined || programOf(live, name) !== programOf(pod, name)
+    const getsPriority = isHighlyAvailable(spec) && mayAdd && restartsAnyway
+    const isPrioritized = isOurClass(live?.spec.priorityClassName) || getsPriority
     return withClassAndRequest(pod, name, ownSettingsOf(name, spec), isPrioritized ? cpu : undefined)
   })
 }
@@ -70,7 +79,11 @@ export function withClassAndRequest(pod: PodTemplate, main: string, own: OwnSett
 
 const isOurClass = (name: string | undefined) => name === SPEAKER_CLASS || name === CONTROLLER_CLASS
 
-const mainOf = ({ spec }: PodTemplate, name: string) => spec.containers.find(container => container.name === name)
+/** The image and the arguments of the main container, as text. */
+function programOf({ spec }: PodTemplate, main: string): string {
+  const { image, args } = spec.containers.find(({ name }) => name === main) ?? {}
+  return JSON.stringify([image, args])
+}
 
 function ownSettingsOf(workload: string, spec: MetalLBSpec): OwnSettings {
   if (workload === 'controller') return spec.controllerConfig ?? {}

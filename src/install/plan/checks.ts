@@ -11,14 +11,12 @@ import { seeDocs } from '../../core/text/manual.ts'
 import { hasAddressOfMetallb } from '../../inspect/plan/index.ts'
 import { containerOf } from '../../inspect/source/index.ts'
 import { check } from '../../inspect/validate/index.ts'
-import { PROBE_SOURCES } from '../../ports/index.ts'
 import { error, type Finding, failure, note, warning } from '../finding.ts'
 import { ARCHITECTURES } from '../images.ts'
 import { runsServiceLb } from '../k3s.ts'
 import { isReady, millicoresOf, type Node } from '../objects.ts'
 import { isComponent, isRolling, isWorkload, NAMESPACE, podOf } from '../running.ts'
 import type { Values } from '../values.ts'
-import { AGENT_OPTIONS, flagNameOf } from './high-availability.ts'
 import type { ClusterState } from './observation.ts'
 
 export interface Facts extends ClusterState {
@@ -98,21 +96,6 @@ export function* checkCpuLimits(objects: readonly KubeObject[]): Iterable<Findin
           `with 25m by a minute. Raise it to at least ${MIN_MILLICORES}m`,
       )
   }
-}
-
-/** Warns in the run that turns keeping connections on, because the harm comes with the first probe. */
-export function* checkProbes(objects: readonly KubeObject[], running: readonly KubeObject[]): Iterable<Finding> {
-  if (objects.some(keepsConnections) && !running.some(keepsConnections))
-    yield warning(
-      `keeping connections sends probes with the foreign source address ${PROBE_SOURCES.ipv4}. ` +
-        'A switch with IP source guard or port security can shut the port for them. ' +
-        'On such a network, add --set keepConnections.enabled=false',
-    )
-}
-
-function keepsConnections(object: KubeObject): boolean {
-  const args = isWorkload(object) ? object.spec.template.spec.containers.flatMap(({ args = [] }) => args) : []
-  return args.map(flagNameOf).includes(AGENT_OPTIONS.keepConnections)
 }
 
 function* checkPlacement({ nodes, values: { controller, speaker, highAvailability } }: Facts): Iterable<Finding> {

@@ -1,9 +1,12 @@
 /** Installs, upgrades or takes over a Helm release. */
 import { formatEdit, warningsOf } from '../../control/configure/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type CommandLines, linesFor } from '../command-lines.ts'
 import { type Finding, warning } from '../finding.ts'
 import { imageArgs, pullSecretArgs } from '../images.ts'
+import { kubectlNameOf } from '../objects.ts'
 import type { Request } from '../request.ts'
+import type { Place } from '../running.ts'
 import {
   type Defaults,
   defaultSettings,
@@ -70,7 +73,7 @@ export function proposeValues(
   const availability = availabilityOf(values, verb === 'take over' || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, values, installedValues)
   const beforeTyped = [
-    ...(defaults ? defaultSettings(given, defaults, state.nodes.length) : []),
+    ...(defaults ? defaultSettings(given, defaults) : []),
     ...(availability.detection ? [detectionSetting(availability.detection)] : []),
   ]
   const afterTyped = [...noLayer2Settings(values), ...turnOffSettings(fit)]
@@ -114,7 +117,9 @@ export function helmChange({ situation, trial }: Observation, request: Request, 
       ...warningsOf(decision).map(warning),
       ...availability.findings,
     ],
-    undo: [lines.of('helm', undoArgs(situation, isSwitch))],
+    undo: installed
+      ? [lines.of('helm', rollbackArgs(place, installed, isSwitch))]
+      : removalLines(situation, objects, lines),
     highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'helm',
@@ -130,8 +135,22 @@ export function helmChange({ situation, trial }: Observation, request: Request, 
   }
 }
 
-function undoArgs({ place, release }: Situation, isSwitch: boolean): string[] {
-  if (release === undefined) return ['uninstall', place.release]
+/** Helm leaves the CRDs and the namespace. Those that hold what an earlier installation has left must stay. */
+function removalLines(
+  { place, state, jobObjects }: Situation,
+  objects: readonly KubeObject[],
+  lines: CommandLines,
+): string[] {
+  const isKept = ({ metadata }: KubeObject) => metadata.annotations?.['helm.sh/resource-policy'] === 'keep'
+  const hadConfiguration = state.pools.length > 0 || jobObjects.configuration.length > 0
+  const crds = hadConfiguration ? [] : objects.filter(isKept).map(kubectlNameOf)
+  const hadNamespace = jobObjects.namespaces.some(({ metadata }) => metadata.name === place.namespace)
+  const left = hadNamespace ? crds : [...crds, `namespace/${place.namespace}`]
+  const uninstall = lines.of('helm', ['uninstall', place.release])
+  return left.length === 0 ? [uninstall] : [uninstall, lines.of('kubectl', ['delete', '--ignore-not-found', ...left])]
+}
+
+function rollbackArgs(place: Place, release: Installed, isSwitch: boolean): string[] {
   const revision = isSwitch ? release.revisionBeforeSwitch : release.revision
   return ['rollback', place.release, String(revision), ...flagsFor(release)]
 }

@@ -83,7 +83,6 @@ export function proposeObjects(
     values,
     formerValues: isSwitch ? undefined : installedValues,
     pullSecret: options.wantsPullSecret ? PULL_SECRET : undefined,
-    nodeCount: state.nodes.length,
   }
   const manifestsWith = (images: DeployedImages, withoutPriority: readonly string[]) =>
     manifestsFor(product, running, { ...additions, images, withoutPriority })

@@ -1,5 +1,11 @@
 /** Our manifests, with the images of this run and the settings that the user has given the running workloads. */
-import { CONTROLLER_CLASS, SPEAKER_CLASS, withClassAndRequest } from '../../control/operator/index.ts'
+import {
+  CONTROLLER_CLASS,
+  SMALL_CPU_REQUEST,
+  SPEAKER_CLASS,
+  withClassAndRequest,
+} from '../../control/operator/index.ts'
+import { PLACEHOLDER_REGISTRY } from '../../core/kubernetes/images.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { settingOf } from '../../inspect/source/index.ts'
 import { type DeployedImages, IMAGES, pullPolicyOf, referenceOf } from '../images.ts'
@@ -19,7 +25,6 @@ interface Additions {
   /** Those that the running manifests were made with. Undefined in a switch. */
   readonly formerValues: Values | undefined
   readonly pullSecret: string | undefined
-  readonly nodeCount: number
   /** The names of the workloads that get no CPU request and no PriorityClass from us. */
   readonly withoutPriority: readonly string[]
 }
@@ -62,7 +67,7 @@ export function obstacleIn(product: Product, running: Running): string | undefin
 }
 
 export function manifestsFor(product: Product, running: Running, additions: Additions): KubeObject[] {
-  const { values, formerValues, nodeCount } = additions
+  const { values, formerValues } = additions
   const isSwitch = formerValues === undefined
   const [formerExtras, extras] = [extrasFor(product, formerValues ?? {}), extrasFor(product, values)]
   const objects = [...product.manifests(running.bgpMode), ...extras.objects]
@@ -71,7 +76,7 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
     const { name } = ours.metadata
     const live = counterpartOf(ours, running)
     const getsNoPriority = additions.withoutPriority.includes(name) || (!isSwitch && keepsPriority(live, running))
-    const cpu = getsNoPriority ? undefined : cpuRequestOf(ours)
+    const cpu = getsNoPriority ? undefined : SMALL_CPU_REQUEST
     // A new agent runs where the speakers do.
     keepPlacement(ours, live ?? running.main)
     if (live) keepSettings(ours, live)
@@ -85,7 +90,6 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
   }
   const controller = workloads.find(workload => isComponent(workload, 'controller'))!
   if (!isSwitch) controller.spec.replicas = counterpartOf(controller, running)!.spec.replicas
-  else if (nodeCount === 1) controller.spec.replicas = 1
   storeValues(workloads.find(workload => isComponent(workload, 'speaker'))!, values)
   const hasInterfaceList = partsOf(running.main).includes(`volume ${EXCLUDED_INTERFACES}`)
   return objects.filter(({ metadata }) => metadata.name !== EXCLUDED_INTERFACES || !hasInterfaceList)
@@ -130,8 +134,6 @@ function partsOf({ spec }: Workload): string[] {
 const resourcesOf = ({ metadata, spec }: Workload) =>
   spec.template.spec.containers.find(({ name }) => name === metadata.name)?.resources
 
-const cpuRequestOf = (ours: Workload) => (resourcesOf(ours) as { requests?: { cpu?: string } })?.requests?.cpu
-
 /**
  * Our class and request are added only once, so that the user can remove them. Runs before 0.6.0 did not add them. A
  * new agent goes without them if the speakers do.
@@ -169,7 +171,7 @@ function addTo({ metadata, spec }: Workload, { images, pullSecret }: Additions):
   if (pullSecret) pod.imagePullSecrets = uniqueByName([...(pod.imagePullSecrets ?? []), { name: pullSecret }])
   const imagePullPolicy = pullPolicyOf(images)
   for (const container of containersOf(pod)) {
-    const [, name] = /^metallb-ts\/(\w+)/.exec(container.image) ?? []
+    const name = IMAGES.find(one => container.image.startsWith(`${PLACEHOLDER_REGISTRY}/${one}:`))
     if (name) Object.assign(container, { image: referenceOf(name, images), imagePullPolicy })
   }
 }

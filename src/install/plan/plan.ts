@@ -7,7 +7,7 @@ import { hasOurPods, type Place } from '../running.ts'
 import { IMPORT_APP } from '../temporary-pods.ts'
 import { checkPods } from './admission.ts'
 import type { Change } from './change.ts'
-import { checkCpuLimits, checkNodes, checkProbes, checkRollout, checkStatus } from './checks.ts'
+import { checkCpuLimits, checkNodes, checkRollout, checkStatus } from './checks.ts'
 import { storedLosses } from './configuration.ts'
 import { checkRegistry, type Delivery, pullTestNodeFor } from './delivery.ts'
 import { type Difference, differenceOf, isEmpty } from './difference/difference.ts'
@@ -150,7 +150,6 @@ function findingsOf(
     ...checkHostPorts(observation),
     ...checkRollout(objects, state.nodes),
     ...checkCpuLimits(objects),
-    ...checkProbes(objects, state.workloads),
     ...(change?.findings ?? []),
     ...(change?.verb === 'take over' ? checkUnusedFrr(situation) : []),
     ...checkRegistry(observation, delivery, request),

@@ -9,8 +9,9 @@ import { isSameObject, titleOf, type Workload } from '../objects.ts'
 import { isWorkload } from '../running.ts'
 import type { Observation } from './observation.ts'
 
-/** CRDs and Roles belong to the release as a whole, and a Secret's contents are never shown. */
-const hasSettings = ({ kind = '' }: KubeObject): boolean => !/^(CustomResourceDefinition|Secret)$|Role/.test(kind)
+/** CRDs, Roles and their policies belong to the release as a whole, and a Secret's contents are never shown. */
+const hasSettings = ({ kind = '' }: KubeObject): boolean =>
+  !/^(CustomResourceDefinition|Secret)$|Role|AdmissionPolicy/.test(kind)
 
 const OURS = String.raw`containers\[(controller|speaker|return-path)\]`
 

@@ -29,8 +29,7 @@ export function undoSwitch({ situation, trial }: Observation, request: Request):
   const classes = trial.objects.filter(({ kind }) => kind === 'PriorityClass')
   const { objects } = extrasFor(request.product, { highAvailability: true })
   const added = [
-    'poddisruptionbudget/controller',
-    ...objects.filter(({ kind }) => kind === 'DaemonSet' || kind === 'ClusterRoleBinding').map(kubectlNameOf),
+    ...objects.filter(({ kind = '' }) => /DaemonSet|ClusterRoleBinding|AdmissionPolicy/.test(kind)).map(kubectlNameOf),
     ...(hasOtherName ? [`validatingwebhookconfiguration/${WEBHOOK_CONFIGURATION}`] : []),
   ]
   const formerFile = `metallb-${situation.running!.bgpMode}.yaml`

@@ -121,7 +121,7 @@ describe('addresses by DHCP', () => {
   describe(`beside a speaker of ${WITHOUT_DHCP.commit} on node2`, needs(WITHOUT_DHCP), () => {
     before(async () => {
       await kubectl('patch', SPEAKERS, '--patch={"spec": {"updateStrategy": {"type": "OnDelete"}}}')
-      await kubectl('set', 'image', SPEAKERS, `speaker=metallb-ts/speaker:${WITHOUT_DHCP.commit}`)
+      await kubectl('set', 'image', SPEAKERS, `speaker=placeholder.invalid/metallb-ts/speaker:${WITHOUT_DHCP.commit}`)
       const onNode2 = ['--selector=app.kubernetes.io/component=speaker', '--field-selector=spec.nodeName=node2']
       await kubectl('delete', 'pod', ...onNode2)
       await kubectl('wait', '--for=create', 'pod', ...onNode2)

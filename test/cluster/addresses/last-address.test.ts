@@ -91,7 +91,7 @@ describe('Services of 0.1.0', needs(releaseAt('cf5a8bad')), () => {
   })
 
   test('stay announced by a speaker of 0.1.0 while their pool is deleted', async () => {
-    assert.deepEqual(await imagesOf('speaker'), ['metallb-ts/speaker:cf5a8bad'])
+    assert.deepEqual(await imagesOf('speaker'), ['placeholder.invalid/metallb-ts/speaker:cf5a8bad'])
     await surviveDeletion()
   })
 

@@ -71,8 +71,9 @@ async function rollControllerBack(commands: string): Promise<void> {
 }
 
 const setController = (tag: string) =>
-  kubectl('set', 'image', 'deployment/controller', `*=metallb-ts/controller:${tag}`)
-const setSpeakers = (tag: string) => kubectl('set', 'image', 'daemonset/speaker', `*=metallb-ts/speaker:${tag}`)
+  kubectl('set', 'image', 'deployment/controller', `*=placeholder.invalid/metallb-ts/controller:${tag}`)
+const setSpeakers = (tag: string) =>
+  kubectl('set', 'image', 'daemonset/speaker', `*=placeholder.invalid/metallb-ts/speaker:${tag}`)
 const setStrategy = (type: string) =>
   kubectl('patch', 'daemonset/speaker', `--patch=${JSON.stringify({ spec: { updateStrategy: { type } } })}`)
 

@@ -215,7 +215,12 @@ describe('Local Services with different Pods on one address', () => {
   })
 
   test('with the controller of 0.2.0 the first Service keeps the address', needs(RELEASE), async () => {
-    await kubectl('set', 'image', 'deployment/controller', `*=metallb-ts/controller:${RELEASE.commit}`)
+    await kubectl(
+      'set',
+      'image',
+      'deployment/controller',
+      `*=placeholder.invalid/metallb-ts/controller:${RELEASE.commit}`,
+    )
     await until(async () => /<pending>/.test(await inDefault('get', 'service/mail')), 'mail to lose the address')
     await isRoutedTo('node1', 'node2', 'node3')
     assert.deepEqual(await addressesOf('web'), [ON_LINK])

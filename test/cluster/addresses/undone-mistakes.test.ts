@@ -56,7 +56,7 @@ function expectAddresses(expected: Record<string, string>): Promise<void> {
 }
 
 async function setController(tag: string): Promise<void> {
-  await kubectl('set', 'image', 'deployment/controller', `*=metallb-ts/controller:${tag}`)
+  await kubectl('set', 'image', 'deployment/controller', `*=placeholder.invalid/metallb-ts/controller:${tag}`)
   await rolledOut()
   await oldPodsEnded()
 }

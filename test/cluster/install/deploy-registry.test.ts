@@ -58,7 +58,7 @@ describe('npm run deploy with a registry', () => {
     assert.match(message, /interrupted.*the Helm release metallb/s)
     assert.match(await mustDeploy(t, '--plain-http'), /with one node, there is no failover/)
     const { controller } = await releaseValues()
-    assert.deepEqual([controller.replicas, controller.image.repository], [1, `${HOST}/lb/controller`])
+    assert.equal(controller.image.repository, `${HOST}/lb/controller`)
     await apply(webServers('web') + serviceYaml('web', 'web'))
     await reach((await addressesOf('web'))[0]!)
   })

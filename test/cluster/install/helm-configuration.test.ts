@@ -208,14 +208,13 @@ describe('configuration in values, with Helm 3', () => {
 
   test("the installer shows the Job's reason", () => installerShowsReason(HELM_3))
 
-  test('with crds.keep the pool outlives the release, and goes with its entry in the next one', async () => {
-    const crds = { keep: true }
-    await succeeds(helm.deploy({ crds, addresses: [RANGE] }))
+  test('the pool outlives the release, and goes with its entry in the next one', async () => {
+    await succeeds(helm.deploy({ addresses: [RANGE] }))
     const kept = await versions()
     await succeeds(helm.uninstall())
-    await succeeds(helm.deploy({ crds, addresses: [RANGE] }))
+    await succeeds(helm.deploy({ addresses: [RANGE] }))
     assert.deepEqual(await versions(), kept)
-    await needsConsent(helm, { crds })
+    await needsConsent(helm, {})
     assert.deepEqual(await names(), [FOREIGN])
   })
 })

@@ -5,9 +5,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { CHART, helm, type Values } from '../../framework/deploy/helm.ts'
-import { configure, kubectl, NAMESPACE } from '../../framework/kubernetes/cluster.ts'
+import { kubectl, NAMESPACE } from '../../framework/kubernetes/cluster.ts'
 import { until } from '../../framework/until.ts'
-import { objects, POOL, switchTests, without, withoutPods } from '../shared/helm-switch.ts'
+import { objects, switchTests, without, withoutPods } from '../shared/helm-switch.ts'
 
 describe('Helm', () => {
   withoutPods()
@@ -21,7 +21,7 @@ describe('Helm', () => {
 
   switchTests('0.15.3', 3)
 
-  test('in every mode it installs, changes to another one, and leaves nothing when it is removed', async () => {
+  test('in every mode it installs, changes to another one, and without crds.keep leaves nothing', async () => {
     const empty = await objects()
     const native = { frrk8s: { enabled: false } }
     await release(['install', 'metallb', CHART], {})
@@ -29,19 +29,9 @@ describe('Helm', () => {
     assert.equal((await objects()).has('DaemonSet metallb-frr-k8s'), false)
     assert.ok((await objects()).has('CustomResourceDefinition bgpsessionstates.frrk8s.metallb.io'))
     await release(['upgrade', 'metallb', CHART], { ...native, speaker: { frr: { enabled: true } } })
-    await release(['upgrade', 'metallb', CHART], {})
+    await release(['upgrade', 'metallb', CHART], { crds: { keep: false } })
     await release(['uninstall', 'metallb'])
     await until(async () => without(await objects(), empty).length === 0, 'all objects to go')
-  })
-
-  test('with crds.keep the pools outlive the release, and the next one takes them over', async () => {
-    const values = { crds: { keep: true }, controller: { webhookMode: 'disabled' } }
-    await release(['install', 'metallb', CHART], values)
-    await configure(JSON.stringify(POOL))
-    const { uid } = (await objects()).get('IPAddressPool first')!
-    await release(['uninstall', 'metallb'])
-    await release(['install', 'metallb', CHART], values)
-    assert.equal((await objects()).get('IPAddressPool first')?.uid, uid)
   })
 
   test('definitions that a frr-k8s of its own has brought stay as they are', async () => {

@@ -49,7 +49,6 @@ describe('the installation guide', () => {
     const parts = readFileSync(INSTALL, 'utf8').match(/(?<=```yaml file=kustomization.yaml\n).*?(?=```)/gs)!
     writeFileSync(join(directory, 'kustomization.yaml'), parts.join(''))
     await run('kubectl apply -k .')
-    await follow('docs/reference/installation.md', 'What is installed')
     assert.match(await run('kubectl -n metallb-system get daemonset speaker -o yaml'), /--gratuitous-arp-interval=60s/)
   })
 

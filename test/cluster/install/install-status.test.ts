@@ -46,7 +46,7 @@ test('a registry without HTTPS is named, and nobody is told to create the Secret
   await emptyCluster()
   await kubectl('apply', '-f', 'deploy/manifests/namespace.yaml')
   const notes = await deploy({ controller: { image: { repository } } })
-  assert.deepEqual(notes.match(/WARNING: \S+/g), ['WARNING: metallb-ts/speaker'])
+  assert.deepEqual(notes.match(/WARNING: \S+/g), ['WARNING: placeholder.invalid/metallb-ts/speaker'])
   const output = await statusWith(/server gave HTTP response to HTTPS client/, /which the controller creates/)
   assert.doesNotMatch(output, /create the Secret/)
 })

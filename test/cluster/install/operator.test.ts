@@ -64,7 +64,7 @@ describe('the operator', () => {
     })
     await kubectl('apply', '-f', 'deploy/crds/metallb.io_communities.yaml')
     await shows('{}')
-    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=metallb-ts/speaker:upstream')
+    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=placeholder.invalid/metallb-ts/speaker:upstream')
     await reports('Degraded=True/WouldDowngrade')
     await addWide()
     await shows('{"wide":true}')

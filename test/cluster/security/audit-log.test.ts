@@ -60,7 +60,7 @@ describe('the Roles', () => {
     await apply(agent.replace(/( +- )--port=\d+\n/, '$&$1--ping\n$1--avoid-dead-nodes-port=7949\n'))
     await rolledOut()
     // Before it replaces speakers of another release, the operator reads the configuration.
-    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=metallb-ts/speaker:upstream')
+    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=placeholder.invalid/metallb-ts/speaker:upstream')
     await until(async () => !/:upstream/.test(await kubectl('get', 'daemonset/speaker', '-o', 'wide')), 'our image')
     await rolledOut()
   }

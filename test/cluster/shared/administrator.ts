@@ -168,9 +168,10 @@ export class Administrator {
     await this.#check()
   }
 
+  /** The CRDs of a release are kept, and the next upgrade takes them back. */
   async disableCrds(): Promise<void> {
-    const values = `--set=crds.enabled=false,crds.keep=${this.pick(true, false)}`
-    await this.#isRefused(this.#helmUpgrade(values), /These values remove CRDs/)
+    await this.#succeeds(this.#helmUpgrade('--set=crds.enabled=false'))
+    await this.#succeeds(this.#helmUpgrade('--set=crds.enabled=true'))
   }
 
   async #rollBackTo(revision: string): Promise<string> {

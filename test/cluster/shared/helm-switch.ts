@@ -6,13 +6,15 @@ import { run } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { CHART, HELM } from '../../framework/deploy/helm.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE } from '../../framework/kubernetes/cluster.ts'
+import { REGISTRY } from '../../framework/kubernetes/setup/images.ts'
 import { NEWEST_UPSTREAM } from '../../framework/kubernetes/setup/releases.ts'
 import { HELM_3 } from '../../framework/programs.ts'
 import { needsUpstream } from '../../framework/upstream-files.ts'
+import { FROM_REGISTRY } from './own-images.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
 
 const KINDS = [
-  'deployments,daemonsets,poddisruptionbudgets,services,configmaps,secrets,serviceaccounts',
+  'deployments,daemonsets,services,configmaps,secrets,serviceaccounts',
   'roles,rolebindings,clusterroles,clusterrolebindings,crds,priorityclasses,validatingwebhookconfigurations',
 ].join()
 
@@ -130,7 +132,7 @@ export function helmOf(major: 3 | 4): { succeeds: HelmCommand; refusal: HelmComm
 
 export function switchTests(version: string, major: 3 | 4): void {
   const { succeeds, refusal } = helmOf(major)
-  const upgrade = ['upgrade', 'metallb', CHART, '--reset-then-reuse-values']
+  const upgrade = ['upgrade', 'metallb', CHART, '--reset-then-reuse-values', FROM_REGISTRY]
 
   /** Before 0.16 the default is FRR mode: the chart refuses, and names the option that keeps it. */
   async function advice(): Promise<string[]> {
@@ -169,12 +171,20 @@ export function switchTests(version: string, major: 3 | 4): void {
     const notes = await succeeds(...upgrade, ...(await advice()))
     assert.equal(/from HTTP on port 7472 to HTTPS on port 9120/.test(notes), version < '0.16', notes)
     await keepsObjects()
-    assert.deepEqual(await running(), { image: `metallb-ts/speaker:${VERSION}`, mode: upstream.mode, controllers: '2' })
+    assert.deepEqual(await running(), {
+      image: `${REGISTRY}/speaker:${VERSION}`,
+      mode: upstream.mode,
+      controllers: '2',
+    })
     if (version >= '0.14') assert.equal(await read(secret, '.data.ca\\.crt'), 'QQ==')
     assert.equal(await read(WEBHOOKS, '..caBundle'), 'QQ==')
 
     await succeeds('rollback', 'metallb', '1')
-    assert.deepEqual(await keepsObjects(), [])
+    // Helm keeps the CRDs that upstream lacks, as it does in a removal.
+    assert.deepEqual(
+      (await keepsObjects()).filter(name => !/^CustomResourceDefinition \w+\.metallb\.io$/.test(name)),
+      [],
+    )
     assert.deepEqual(await running(), upstream)
   })
 }

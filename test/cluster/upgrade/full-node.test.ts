@@ -1,16 +1,18 @@
 /**
- * Upgrades on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending, and an update of the controllers
- * may evict no other Pod.
+ * Installations and upgrades on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending, and neither a
+ * plain installation nor an update of the controllers may evict another Pod.
  */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, test } from 'node:test'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { apply, emptyCluster, kubectl, rolledOut } from '../../framework/kubernetes/cluster.ts'
+import { apply, emptyCluster, kubectl, NAMESPACE, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
+import { installedByOperator, metallbResource } from '../../framework/kubernetes/installation.ts'
 import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { helmOf } from '../shared/helm-switch.ts'
+import { FROM_REGISTRY } from '../shared/own-images.ts'
 
 const MANIFESTS = 'deploy/all-in-one/metallb-native-high-availability.yaml'
 /** Its controllers have the class of the speakers. */
@@ -19,7 +21,28 @@ const RELEASE = releaseAt('9457ba49')
 beforeEach(emptyCluster)
 afterEach(removeFiller)
 
-test('the manifests add the requests, and the Pod of the user makes room', async () => {
+const PLAIN_INSTALLATIONS = {
+  'the manifests': () => kubectl('apply', '-k', 'deploy'),
+  'helm template': async () => {
+    await kubectl('create', 'namespace', NAMESPACE)
+    await shell(`helm template metallb ${CHART} -n ${NAMESPACE} --set frrk8s.enabled=false | kubectl apply -f -`)
+  },
+  'the operator': async () => {
+    await kubectl('apply', '-k', 'deploy/operator')
+    await apply(metallbResource())
+    await installedByOperator()
+  },
+}
+
+for (const [tool, install] of Object.entries(PLAIN_INSTALLATIONS))
+  test(`a plain installation by ${tool} evicts no Pod from a node with 10m of CPU left`, async () => {
+    await fillNode(10)
+    await install()
+    await rolledOut()
+    assert.equal(await isFillerThere(), true)
+  })
+
+test('the manifests of high availability add the requests, and the Pod of the user makes room', async () => {
   const former = parseManifests(readFileSync(MANIFESTS, 'utf8'))
   for (const pod of former.flatMap(({ spec }) => spec?.template?.spec ?? [])) {
     Object.assign(pod, { priorityClassName: undefined })
@@ -82,7 +105,7 @@ test('Helm upgrades two controllers of 0.6.0, and the Pod of the user stays', ne
   await helmOf(4).succeeds('install', 'metallb', `${folderOf(RELEASE)}/${CHART}`, '--create-namespace', values)
   await rolledOut()
   await fillNode()
-  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values, '--set=speaker.logLevel=debug')
+  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values, FROM_REGISTRY)
   await rolledOut()
   assert.deepEqual(await requests(), ['100m'])
   assert.equal(await isFillerThere(), true)

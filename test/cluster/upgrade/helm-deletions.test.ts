@@ -8,9 +8,10 @@ import { dir, kubectl, NAMESPACE as namespace, shell } from '../../framework/kub
 import { needsUpstream, upstreamVersions } from '../../framework/upstream-files.ts'
 import { FRR_CONFIGURATION, helmOf, POOL, withoutPods } from '../shared/helm-switch.ts'
 import { store } from '../shared/newer-release.ts'
+import { FROM_REGISTRY } from '../shared/own-images.ts'
 import { writeUpstreamChart } from '../shared/upstream-release.ts'
 
-const UPGRADE = ['upgrade', 'metallb', CHART, '--reset-then-reuse-values']
+const UPGRADE = ['upgrade', 'metallb', CHART, '--reset-then-reuse-values', FROM_REGISTRY]
 const NATIVE = '--set=frrk8s.enabled=false'
 const NO_WEBHOOKS = '--set=controller.webhookMode=disabled,frr-k8s.crds.validationFailurePolicy=Ignore'
 
@@ -64,7 +65,7 @@ for (const major of [3, 4] as const)
 
     test('CRDs with objects leave the release only if they are kept, and can return', async () => {
       const withoutCrds = [...UPGRADE, '--set=crds.enabled=false']
-      await succeeds('install', 'metallb', CHART, NATIVE, NO_WEBHOOKS)
+      await succeeds('install', 'metallb', CHART, NATIVE, NO_WEBHOOKS, '--set=crds.keep=false')
       await succeeds(...withoutCrds, '--dry-run=server')
       await store(POOL)
       const stored = async () => [await identities('crds'), await identities('ipaddresspool/first')]

@@ -1,5 +1,4 @@
 /** Helm upgrades the last release to this one and rolls it back, under load and with high availability. */
-import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import {
@@ -9,53 +8,65 @@ import {
   emptyCluster,
   kubectl,
   mustRunMetallbctl,
-  rolledOut,
 } from '../../framework/kubernetes/cluster.ts'
+import { runsOnly } from '../../framework/kubernetes/installation.ts'
 import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
 import { answersAlone, Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { echoServers, serviceYaml } from '../../framework/workloads/index.ts'
 import { helmOf } from '../shared/helm-switch.ts'
+import { FROM_REGISTRY } from '../shared/own-images.ts'
 
 const CHART = 'deploy/helm/metallb'
-const LAST_VERSION = LAST_RELEASE.version!
+/** The last release can have the version of this checkout, so its commit is the tag of its images. */
+const LAST_TAG = LAST_RELEASE.commit
+const tagValues = (tag: string) => `--set=controller.image.tag=${tag},speaker.image.tag=${tag}`
 
-/** Runs Helm, and expects only Pods of this version afterwards. */
-async function rollOut(version: string, ...args: string[]): Promise<void> {
+/** Runs Helm, and expects only Pods with this tag afterwards. */
+async function rollOut(tag: string, ...args: string[]): Promise<void> {
   await helmOf(4).succeeds(...args)
-  await rolledOut()
-  const images = await kubectl('get', 'pods', '--output=jsonpath={.items[*].spec.containers[*].image}')
-  assert.deepEqual(new Set(images.match(/(?<=:)\S+/g)), new Set([version]))
+  await runsOnly(tag)
 }
 
 async function upgradeAgentOn(node: string): Promise<void> {
   const agents = 'daemonset/metallb-return-path'
   const pod = ['pod', '--selector=app.kubernetes.io/component=return-path', `--field-selector=spec.nodeName=${node}`]
   await kubectl('patch', agents, '--patch={"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}')
-  await kubectl('set', 'image', agents, `return-path=metallb-ts/speaker:${VERSION}`)
+  await kubectl('set', 'image', agents, `return-path=placeholder.invalid/metallb-ts/speaker:${VERSION}`)
   await kubectl('delete', ...pod)
   const counts = () =>
     kubectl('get', agents, '--output=jsonpath={.status.updatedNumberScheduled}/{.status.numberReady}')
   await until(async () => (await counts()) === '1/2', 'one new agent and one old agent to be ready')
 }
 
-describe(`a Helm release of ${LAST_VERSION}`, needs(LAST_RELEASE), () => {
+describe(`a Helm release of ${LAST_RELEASE.version}`, needs(LAST_RELEASE), () => {
   let load: Load
 
   before(async () => {
     await emptyCluster()
     const chart = `${folderOf(LAST_RELEASE)}/${CHART}`
     const values = '--set=frrk8s.enabled=false,highAvailability=true'
-    await rollOut(LAST_VERSION, 'install', 'metallb', chart, '--create-namespace', values)
+    await rollOut(
+      LAST_TAG,
+      'install',
+      'metallb',
+      chart,
+      '--create-namespace',
+      values,
+      FROM_REGISTRY,
+      tagValues(LAST_TAG),
+    )
     load = await Load.start()
   })
 
   test('an upgrade moves no address and fails no request', () =>
-    load.isUndisturbedBy(() => rollOut(VERSION, 'upgrade', 'metallb', CHART, '--reset-then-reuse-values')))
+    load.isUndisturbedBy(() =>
+      rollOut(VERSION, 'upgrade', 'metallb', CHART, '--reset-then-reuse-values', tagValues(VERSION)),
+    ))
 
   test('a rollback moves no address and fails no request', () =>
-    load.isUndisturbedBy(() => rollOut(LAST_VERSION, 'rollback', 'metallb')))
+    load.isUndisturbedBy(() => rollOut(LAST_TAG, 'rollback', 'metallb')))
 
   test("node agents of both releases keep each other's connections", async t => {
     await apply(echoServers('echo') + serviceYaml('echo', 'echo'))

@@ -6,18 +6,9 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
-import { daemonSets, deployments } from '../../../src/api/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
-import {
-  dir,
-  emptyCluster,
-  globalObjects,
-  kube,
-  NAMESPACE,
-  rolledOut,
-  shell,
-} from '../../framework/kubernetes/cluster.ts'
-import { metallbResource } from '../../framework/kubernetes/installation.ts'
+import { dir, emptyCluster, globalObjects, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
+import { commandsOf, metallbResource, runsOnly } from '../../framework/kubernetes/installation.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { needsUpstream, newestUpstream, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
@@ -48,8 +39,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
     rollBack: 'kubectl apply -k deploy',
     backToUpstream: `
       kubectl -n metallb-system patch deployment controller --patch '{"spec": {"replicas": 1}}'
-      kubectl apply -f "$UPSTREAM_MANIFEST"
-      kubectl -n metallb-system delete poddisruptionbudget controller`,
+      kubectl apply -f "$UPSTREAM_MANIFEST"`,
     remove: 'kubectl delete --ignore-not-found -k deploy',
   },
   Helm: {
@@ -58,7 +48,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
     upgrade: helmRelease('next'),
     rollBack: 'helm rollback metallb',
     backToUpstream: 'helm rollback metallb 1',
-    remove: 'helm uninstall metallb; kubectl delete namespace metallb-system',
+    remove: commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')[0]!,
   },
   'the operator': {
     installUpstream: 'kubectl apply -f "$UPSTREAM_MANIFEST"',
@@ -81,13 +71,7 @@ const ENV = {
 /** Runs the commands, and waits until the rollout of this tag is complete. */
 async function rollOut(script: string, tag: string): Promise<void> {
   await shell(script, ENV)
-  await until(async () => {
-    const options = { namespace: NAMESPACE }
-    const workloads = [...(await kube.list(deployments, options)), ...(await kube.list(daemonSets, options))]
-    const images = workloads.map(({ spec }) => spec.template.spec.containers[0]!.image)
-    return images.length >= 2 && images.every(image => image.endsWith(`:${tag}`))
-  }, `all workloads to have the tag ${tag}`)
-  await rolledOut()
+  await runsOnly(tag)
 }
 
 for (const [tool, commands] of Object.entries(TOOLS))

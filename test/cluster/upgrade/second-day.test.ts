@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict'
 import { dirname, join } from 'node:path'
 import { before, test } from 'node:test'
+import { PLACEHOLDER_REGISTRY } from '../../../src/core/kubernetes/images.ts'
 import { IMAGES, NO_REGISTRY } from '../../../src/install/images.ts'
 import { contentTag } from '../../../tools/deploy/images.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
@@ -46,7 +47,7 @@ async function nameImages(tag: string, deployTag: string): Promise<void> {
       machine('node1'),
       'tag',
       '--force',
-      `docker.io/metallb-ts/${name}:${tag}`,
+      `${PLACEHOLDER_REGISTRY}/${name}:${tag}`,
       `${NO_REGISTRY}/${name}:${deployTag}`,
     )
 }

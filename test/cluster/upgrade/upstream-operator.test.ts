@@ -80,7 +80,10 @@ describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_U
     const spec = { bgpBackend: 'frr-k8s', speakerConfig: { priorityClassName: 'system-node-critical' } }
     await installOperator('2026-08', spec, async () => {
       const images = /quay.io\/metallb\/(controller|speaker):\S+/g
-      const input = readUpstreamOperator(INSTALLED_BY_OPERATOR).replaceAll(images, 'metallb-ts/$1:upstream')
+      const input = readUpstreamOperator(INSTALLED_BY_OPERATOR).replaceAll(
+        images,
+        'placeholder.invalid/metallb-ts/$1:upstream',
+      )
       await must(['kubectl', 'apply', '--server-side', '--field-manager=metallb-operator', '-f', '-'], { input })
       router = await startRouter()
       address = await serveByBgp()

@@ -80,13 +80,12 @@ function tests(version: string): void {
 
   test(`the switch from ${version} leaves no second owner and changes no address`, async t => {
     await applyOnDelete('kubectl kustomize deploy')
-    await replaceSpeakers(t, /^metallb-ts\//)
+    await replaceSpeakers(t, /\/metallb-ts\//)
   })
 
   test(`the rollback to ${version} leaves no second owner and changes no address`, async t => {
     await kubectl('patch', 'deployment', 'controller', '--patch={"spec": {"replicas": 1}}')
     await applyOnDelete(`cat '${manifest}'`)
-    await kubectl('delete', 'poddisruptionbudget', 'controller')
     await replaceSpeakers(t, /^quay\.io\/metallb\//)
   })
 }

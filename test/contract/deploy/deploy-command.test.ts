@@ -10,7 +10,6 @@ import { dockerConfigFor } from '../../../src/adapters/install/pull-secret.ts'
 import { parseCommand } from '../../../src/apps/cli/command.ts'
 import { INSTALL, optionsOf } from '../../../src/apps/cli/install/flags.ts'
 import { imagesIn } from '../../../src/apps/cli/install/local-images.ts'
-import { productOf } from '../../../src/apps/cli/install/product.ts'
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import { EXCLUDE_LABEL } from '../../../src/core/kubernetes/service.ts'
 import { requireAddresses } from '../../../src/install/carry-out/carry-out.ts'
@@ -21,14 +20,7 @@ import { CHECKS } from '../../../src/install/finding.ts'
 import { IMAGES, pullSecretArgs } from '../../../src/install/images.ts'
 import type { Node, Workload } from '../../../src/install/objects.ts'
 import { explainForbidden } from '../../../src/install/permissions.ts'
-import {
-  checkCluster,
-  checkCpuLimits,
-  checkNodes,
-  checkProbes,
-  checkRollout,
-  type Facts,
-} from '../../../src/install/plan/checks.ts'
+import { checkCluster, checkCpuLimits, checkNodes, checkRollout, type Facts } from '../../../src/install/plan/checks.ts'
 import { releaseAt } from '../../../src/install/read/release.ts'
 import { defaultSettings, noLayer2Settings, type Values } from '../../../src/install/values.ts'
 import type { RunOptions } from '../../../src/ports/index.ts'
@@ -148,14 +140,6 @@ test("a speaker's CPU limit below 100m gets a note", () => {
     return [...checkCpuLimits([speakers])].length
   }
   assert.deepEqual(['25m', 0.05, '100m', '1', undefined].map(notesFor), [1, 1, 0, 0, 0])
-})
-
-test('the run that turns on keeping connections warns that its probes can shut a switch port', () => {
-  const plain = productOf().manifests('native')
-  const keeping = productOf().manifests('native-high-availability')
-  assert.match([...checkProbes(keeping, plain)][0]!.message, /192\.0\.0\.8.*shut the port.*enabled=false/)
-  assert.deepEqual([...checkProbes(plain, [])], [])
-  assert.deepEqual([...checkProbes(keeping, keeping)], [])
 })
 
 test('a rollout that would wait for a dead node is refused', () => {
@@ -285,9 +269,8 @@ test('a release stays its own without its values, but not with other images or a
 test("its own values do not replace the user's", () => {
   assert.deepEqual(
     defaultSettings(
-      { highAvailability: false, frrk8s: { enabled: true }, controller: { replicas: 2 } },
+      { highAvailability: false, frrk8s: { enabled: true } },
       { highAvailability: true, bgpMode: 'native' },
-      1,
     ),
     [],
   )

@@ -18,7 +18,6 @@ const ADDITIONS = {
   images: { registry: 'example.com:5000', tag: '1-deploy.abc' },
   values: {},
   pullSecret: 'login',
-  nodeCount: 3,
   withoutPriority: [],
 }
 
@@ -36,7 +35,7 @@ describe("upstream's installations", needsUpstream(), () => {
   test('a Helm release keeps its BGP mode', () => {
     const argsFor = (version: string, values = {}) => {
       const { bgpMode } = upstream('chart-rendered.yaml', version)
-      return setArgs(defaultSettings(values, { highAvailability: false, bgpMode }, 3)).join(' ')
+      return setArgs(defaultSettings(values, { highAvailability: false, bgpMode })).join(' ')
     }
     assert.match(argsFor('0.14.9'), /highAvailability=false .*frrk8s.enabled=false .*speaker.frr.enabled=true$/)
     assert.match(argsFor('0.16.2'), /frrk8s.enabled=true$/)

@@ -47,11 +47,10 @@ for (const [name, flags] of Object.entries(DAEMONS)) {
   })
 }
 
-test('a second controller keeps running while one is drained, if possible on another node', () => {
-  const [budget, { spec }] = documentsOf('controller')
+test('a second controller runs, if possible on another node', () => {
+  const [{ spec }] = documentsOf('controller')
   const { labels } = spec.template.metadata
-  assert.deepEqual([budget.kind, budget.spec.selector.matchLabels], ['PodDisruptionBudget', labels])
-  assert.ok(spec.replicas > budget.spec.maxUnavailable)
+  assert.equal(spec.replicas, 2)
   const { podAntiAffinity } = spec.template.spec.affinity
   // If anti-affinity were required, the second one could not be scheduled in a cluster with one node.
   assert.deepEqual(Object.keys(podAntiAffinity), ['preferredDuringSchedulingIgnoredDuringExecution'])
@@ -60,7 +59,7 @@ test('a second controller keeps running while one is drained, if possible on ano
 })
 
 test('the termination grace period is long enough to finish webhook requests', () => {
-  const { terminationGracePeriodSeconds } = documentsOf('controller')[1].spec.template.spec
+  const { terminationGracePeriodSeconds } = documentsOf('controller')[0].spec.template.spec
   const delay = parseDuration(controllerFlags['webhook-shutdown-delay'].default)!
   assert.ok(terminationGracePeriodSeconds >= 2 * Number(delay / 1_000_000_000n))
 })

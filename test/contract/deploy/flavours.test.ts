@@ -9,7 +9,7 @@ import { whyNoKustomize } from '../../framework/skip.ts'
 
 const skip = whyNoKustomize()
 const flavours = new Map<string, Manifest[]>()
-/** These only patch the node agent or the speaker. Alone they give no objects. */
+/** These only patch workloads. Alone they give no objects. */
 const PATCHES = ['deploy/avoid-dead-nodes', 'deploy/ping', 'deploy/speaker-priority']
 
 before(async () => {

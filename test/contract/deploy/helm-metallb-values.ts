@@ -114,7 +114,7 @@ export const METALLB_VALUES: Effects = {
 
   ...under('controller', {
     ...daemon('controller', CONTROLLER),
-    replicas: [1, '-PodDisruptionBudget metallb-controller spec.maxUnavailable: 1'],
+    replicas: [1, `${CONTROLLER} spec.replicas: 1`],
     webhookMode: ['disabled', '-ValidatingWebhookConfiguration metallb-webhook-configuration kind: '],
     'strategy.type': ['Recreate', `${CONTROLLER} spec.strategy.type: Recreate`],
     'securityContext.runAsNonRoot': [false, `${controllerPod}.securityContext.runAsNonRoot: false`],
@@ -191,8 +191,8 @@ export const METALLB_VALUES: Effects = {
 
   'crds.enabled': [true, 'CustomResourceDefinition ipaddresspools.metallb.io kind: '],
   'crds.keep': [
-    true,
-    'CustomResourceDefinition ipaddresspools.metallb.io metadata.annotations.helm.sh/resource-policy',
+    false,
+    '-CustomResourceDefinition ipaddresspools.metallb.io metadata.annotations.helm.sh/resource-policy',
     { crds: { enabled: true } },
   ],
   'crds.validationFailurePolicy': [

@@ -68,13 +68,20 @@ const withLabels = (object: KubeObject) => ({
   metadata: { ...object.metadata, labels: object.metadata.labels ?? {} },
 })
 
-test('new workloads get the class and the requests of the manifests with deploy/speaker-priority', () => {
-  const patch = parse(readFileSync('deploy/speaker-priority/speaker.yaml', 'utf8'))
-  for (const object of desired({ ping: true }))
+test('with high availability, workloads get the classes and requests of the components', () => {
+  const spec = { highAvailability: true }
+  const workloads = desired(spec).map(object => withPriority(object, spec, { running: [], mayAdd: true }))
+  for (const file of [
+    'speaker-priority/controller',
+    'speaker-priority/speaker',
+    'high-availability/return-path-priority',
+  ]) {
+    const patch = parse(readFileSync(`deploy/${file}.yaml`, 'utf8'))
     assert.partialDeepStrictEqual(
-      withPriority(object, {}, { running: [], mayAdd: true }),
-      nameOf(object) === 'DaemonSet speaker' ? patch : object,
+      workloads.find(object => nameOf(object) === nameOf(patch)),
+      patch,
     )
+  }
 })
 
 for (const [component, before, field] of [
@@ -157,7 +164,12 @@ test('Pods run on the nodes, with the tolerations, resources and classes that th
 })
 
 test('the operator replaces every image of the manifests, also in a registry with a port', () => {
-  const images = ['metallb-ts/controller', 'metallb-ts/speaker', 'quay.io/frrouting/frr', 'quay.io/metallb/frr-k8s']
+  const images = [
+    'placeholder.invalid/metallb-ts/controller',
+    'placeholder.invalid/metallb-ts/speaker',
+    'quay.io/frrouting/frr',
+    'quay.io/metallb/frr-k8s',
+  ]
   const settings = { images: Object.fromEntries(images.map(name => [name, `registry.example:5000/${name}:1`])) }
   for (const bgpBackend of ['native', 'frr', 'frr-k8s'] as const) {
     const used = desired({ bgpBackend }, settings).flatMap(object => {

@@ -82,7 +82,7 @@ export async function checkInstall(run: Run, install: readonly string[], registr
 
   // An earlier run has taken over manifests.
   const former = readFileSync('deploy/all-in-one/metallb-native.yaml', 'utf8').replace(
-    /metallb-ts\/(\w+):\S+/g,
+    /placeholder\.invalid\/metallb-ts\/(\w+):\S+/g,
     'metallb.invalid/$1:0.6.0-deploy.abc',
   )
   const workloads = parseManifests(former).filter(({ spec }) => spec?.template)

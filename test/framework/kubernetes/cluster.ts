@@ -1,6 +1,6 @@
 /** The cluster of this test process, which run.ts starts on its client. */
 import assert from 'node:assert/strict'
-import { Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
+import { type Access, Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
 import { type PodResource, pods, services } from '../../../src/api/index.ts'
@@ -22,7 +22,18 @@ export const router = new Host(plan.router)
 export const node = (name: string) => new Host(plan.nodes.find(candidate => candidate.name === name)!)
 
 const access = await loadAccess({ kubeconfig: process.env.KUBECONFIG! })
-export const kube = new KubeClient(new Connection({ access, clock: systemClock, userAgent: 'tests' }), systemRandom)
+export const kube = clientWith(access)
+
+function clientWith(access: Access): KubeClient {
+  return new KubeClient(new Connection({ access, clock: systemClock, userAgent: 'tests' }), systemRandom)
+}
+
+/** A client with a token of this ServiceAccount of MetalLB. */
+export async function kubeOf(account: string): Promise<KubeClient> {
+  const token = await kubectl('create', 'token', account)
+  const own = await loadAccess({ kubeconfig: process.env.KUBECONFIG! })
+  return clientWith(Object.assign(own, { identity: async () => ({ token }) }))
+}
 
 /** Runs a script that must succeed, and returns its output. */
 export async function shell(script: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -114,7 +125,10 @@ export async function oldPodsEnded(): Promise<void> {
   await until(async () => !(await kube.list(pods, { namespace: NAMESPACE })).some(isEnding), 'the old Pods to end')
 }
 
-const GLOBAL_KINDS = 'validatingwebhookconfigurations,namespaces,crds,clusterroles,clusterrolebindings,priorityclasses'
+const GLOBAL_KINDS = [
+  'validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings',
+  'namespaces,crds,clusterroles,clusterrolebindings,priorityclasses',
+].join()
 
 /** MetalLB's objects outside namespaces, and its namespace. */
 export async function globalObjects(): Promise<string[]> {

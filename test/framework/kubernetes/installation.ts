@@ -1,6 +1,7 @@
 /** Installations and configurations that several scenarios start from. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { PLACEHOLDER_REGISTRY } from '../../../src/core/kubernetes/images.ts'
 import { writeAllInOne } from '../../../tools/manifests/release.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { parseManifests } from '../deploy/manifests.ts'
@@ -77,7 +78,7 @@ spec: { limits: [{ type: Container, defaultRequest: { cpu: 100m } }] }`)
 
 /** Applies the manifests of an earlier release, with its images. */
 export async function applyRelease(release: Release): Promise<void> {
-  const retag = `s#(image: metallb-ts/[a-z]+):.*#\\1:${release.commit}#`
+  const retag = `s#image: .*metallb-ts/([a-z]+):.*#image: ${PLACEHOLDER_REGISTRY}/\\1:${release.commit}#`
   await shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed -E '${retag}' | kubectl apply -f -`)
 }
 
@@ -97,6 +98,15 @@ export async function applyOnDelete(command: string): Promise<void> {
 
 export async function imagesOf(component: string): Promise<string[]> {
   return (await podsOf(component)).map(({ spec }) => spec?.containers?.[0]?.image ?? '')
+}
+
+/** Waits until MetalLB is rolled out, and all its images have this tag. An operator changes the workloads only later. */
+export async function runsOnly(tag: string): Promise<void> {
+  await until(async () => {
+    const images = await kubectl('get', 'deployments,daemonsets', '--output=jsonpath={..containers[*].image}')
+    return images.split(' ').every(image => image.endsWith(`:${tag}`))
+  }, `all workloads to have the tag ${tag}`)
+  await rolledOut()
 }
 
 /** The shell examples in a section of a page. */

@@ -16,7 +16,7 @@ export function nameScript(port: number): string {
 
 /** The fields of a container that runs the script with the Node.js of our image. */
 export function runsScript(script: string): object {
-  return { image: 'docker.io/metallb-ts/speaker:next', command: ['node', '-e', script] }
+  return { image: 'placeholder.invalid/metallb-ts/speaker:next', command: ['node', '-e', script] }
 }
 
 export const ECHO_CONTAINER = {

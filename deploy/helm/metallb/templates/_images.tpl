@@ -29,3 +29,14 @@ imagePullPolicy: {{ . }}
 {{- end }}
 {{- $name }}
 {{- end }}
+
+{{/* Takes the name of an image. Not empty for those that a checkout's chart has by default. */}}
+{{- define "metallb.isPlaceholder" -}}
+{{ if hasPrefix "placeholder.invalid/" . }}true{{ end }}
+{{- end }}
+
+{{/* Not empty if the values leave a component with that default: (list . "speaker") */}}
+{{- define "metallb.hasPlaceholder" -}}
+{{- $values := get (first .).Values (last .) }}
+{{- if $values.enabled }}{{ include "metallb.repository" (list (first .) $values.image) | include "metallb.isPlaceholder" }}{{ end }}
+{{- end }}

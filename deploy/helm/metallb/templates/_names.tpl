@@ -67,3 +67,8 @@ app.kubernetes.io/component: {{ last . }}
 {{- end }}
 {{- toYaml $texts }}
 {{- end }}
+
+{{/* Empty in `helm template`, and so under Argo CD. */}}
+{{- define "metallb.seesCluster" -}}
+{{ if lookup "v1" "Namespace" "" "kube-system" }}true{{ end }}
+{{- end }}

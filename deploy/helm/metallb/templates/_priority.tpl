@@ -1,13 +1,14 @@
 {{/*
 Pods without a CPU request lose the processor first on a busy node: speakers are taken for dead, and liveness probes fail. So
 speakers, controllers and node agents get a request, and with it a PriorityClass, so that none stays Pending on a full node.
-Where Helm sees the cluster, it adds only what will still be admitted, and will evict nothing.
+Where Helm sees the cluster, it adds only what will still be admitted, and will evict nothing. Where it does not, as in
+`helm template`, it adds them only for high availability, whose short timers depend on them.
 
 Controllers have a class of their own, which never preempts. A Deployment creates a new Pod while the old one still has its
 room, so on a full node each update would evict another Pod. With this class the new Pod waits, and is first in line for that room.
 */}}
 
-{{/* In millicores. It is also the speaker's request if nobody has looked for room, as in the manifests. */}}
+{{/* In millicores. It is also the speaker's request if nobody has looked for room. */}}
 {{- define "metallb.priority.smallRequest" }}25{{ end }}
 
 {{/* (list . "speaker") */}}
@@ -115,8 +116,7 @@ priorityClassName: {{ . }}
 {{- with include "metallb.priority.updateObstacle" . }}
 {{- $added = set (omit $added "cpu") "obstacle" . }}
 {{- end }}
-{{- else if not (or $obstacle (lookup "v1" "Namespace" "" "kube-system")) }}
-{{- /* Helm cannot see the cluster, as in `helm template`. */}}
+{{- else if not (or $obstacle (include "metallb.seesCluster" .)) }}
 {{- $_ := set $added "cpu" $smallRequest }}
 {{- else }}
 {{- with or $obstacle (include "metallb.priority.requestObstacle" (append . $resources)) }}
@@ -129,16 +129,17 @@ priorityClassName: {{ . }}
 {{- end }}
 
 {{/*
-(list . $workload $room). Controllers give up their request if the only node is full. A new one would wait there, and take the
+(list . $workload $room). Controllers give up their request if all nodes are full. A new one would wait, and take the
 room that a speaker leaves during its own update. The next speaker would then evict another Pod.
 */}}
 {{- define "metallb.priority.updateObstacle" -}}
 {{- $root := first . }}
 {{- $workload := index . 1 }}
-{{- if and (eq $workload.kind "Deployment") $root.Values.rbac.create }}
-{{- $hasOneNode := eq (len (lookup "v1" "Node" "" "").items) 1 }}
-{{- if and $hasOneNode (not (include "metallb.priority.policy" (list $root "ResourceQuota"))) }}
-{{- include "metallb.priority.takeRoom" (list (dict "millicores" $workload.millicores "podsOnNode" 1) (deepCopy (last .))) }}
+{{- $room := last . }}
+{{- if and (eq $workload.kind "Deployment") $root.Values.rbac.create (not (include "metallb.priority.policy" (list $root "ResourceQuota"))) }}
+{{- include "metallb.priority.readRoom" $room }}
+{{- if and $room.node (lt (add $room.millicores $room.moreOnEmptiest) (int64 $workload.millicores)) -}}
+no node has room for another one
 {{- end }}
 {{- end }}
 {{- end }}
@@ -155,7 +156,7 @@ true
 {{- else if (last .).cpu }}
 {{- $mayLook := and $root.Values.rbac.create (not (kindIs "bool" $root.Values.speaker.prioritize)) }}
 {{- $onePod := dict "millicores" $workload.millicores "podsOnNode" 1 }}
-{{- if or (not $mayLook) (not (lookup "v1" "Namespace" "" "kube-system")) (include "metallb.priority.takeRoom" (list $onePod (index . 2))) -}}
+{{- if or (not $mayLook) (not (include "metallb.seesCluster" .)) (include "metallb.priority.takeRoom" (list $onePod (index . 2))) -}}
 true
 {{- end }}
 {{- end }}
@@ -174,10 +175,16 @@ they have another priority class
 Helm may lack the permission to look at the cluster (rbac.create is false)
 {{- else if include "metallb.priority.policy" (list $root "ResourceQuota") -}}
 the namespace has a ResourceQuota
+{{- else if not (include "metallb.seesCluster" .) }}
+{{- if not (include "metallb.highAvailability" $root) }}Helm cannot see whether the nodes have room{{ end }}
 {{- else if eq $workload.kind "DaemonSet" }}
 {{- $room := index . 2 }}
 {{- include "metallb.priority.readRoom" $room }}
-{{- with $room.crowdedNode }}node {{ . }} is at or near its limit of Pods{{ end }}
+{{- if $room.crowdedNode -}}
+node {{ $room.crowdedNode }} is at or near its limit of Pods
+{{- else if and $room.isUnknown (not (include "metallb.highAvailability" $root)) -}}
+the cluster is too large to check its nodes for room
+{{- end }}
 {{- end }}
 {{- end }}
 
@@ -218,8 +225,9 @@ node {{ $room.node }} has no room for it
 {{- end }}
 
 {{/*
-The fullest `node` and its free `millicores`, as JSON. The sum of all requests of a Pod is never less than what the scheduler
-counts. A `crowdedNode` has no place for a speaker, an agent, two controllers and the Job. Helm holds all Pods in memory for this.
+The fullest `node` and its free `millicores`, as JSON. The emptiest node without a taint has `moreOnEmptiest` beyond that.
+The sum of all requests of a Pod is never less than what the scheduler counts. A `crowdedNode` has no place for a speaker,
+an agent, two controllers and the Job. Helm holds all Pods in memory for this.
 */}}
 {{- define "metallb.priority.room" -}}
 {{- $nodes := (lookup "v1" "Node" "" "").items | default list }}
@@ -227,6 +235,7 @@ counts. A `crowdedNode` has no place for a speaker, an agent, two controllers an
 {{- if not $room.isUnknown }}
 {{- $used := dict }}
 {{- $counts := dict }}
+{{- $mostFree := 0 }}
 {{- range $pod := (lookup "v1" "Pod" "" "").items }}
 {{- if and .spec.nodeName (not (has .status.phase (list "Succeeded" "Failed"))) }}
 {{- $sum := include "metallb.millicores" (dig "overhead" "cpu" "0" .spec) | add (get $used .spec.nodeName) }}
@@ -245,7 +254,9 @@ counts. A `crowdedNode` has no place for a speaker, an agent, two controllers an
 {{- if or (not $room.node) (lt $free $room.millicores) }}
 {{- $_ := set (set $room "node" .metadata.name) "millicores" $free }}
 {{- end }}
+{{- if not .spec.taints }}{{ $mostFree = max $mostFree $free }}{{ end }}
 {{- end }}
+{{- $_ := set $room "moreOnEmptiest" (max 0 (sub $mostFree $room.millicores)) }}
 {{- end }}
 {{- toJson $room }}
 {{- end }}

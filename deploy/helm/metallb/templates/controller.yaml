@@ -102,19 +102,5 @@ spec:
         {{- with include "metallb.metricsSecret" $me }}
         - { name: metrics-certs, secret: { secretName: {{ . }} } }
         {{- end }}
-{{- if gt (int $replicas) 1 }}
----
-# Draining nodes leaves a controller running at any time.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: {{ include "metallb.component.fullname" $me }}
-  namespace: {{ $.Release.Namespace }}
-  labels: {{- include "metallb.component.labels" $me | nindent 4 }}
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {{- include "metallb.component.selector" $me | nindent 6 }}
-{{- end }}
 {{- end }}
 {{- end }}

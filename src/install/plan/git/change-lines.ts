@@ -73,8 +73,6 @@ function forChart(
 
 /** What this command has no need to set, because it runs Helm itself. */
 function* settingsOfSwitch({ situation, trial }: Observation, { tool }: Manager, source: Source): Iterable<Setting> {
-  // Some tools repair a failed release by uninstalling it, which would delete all pools with their CRDs.
-  if (situation.values.crds?.keep === undefined) yield ['crds.keep', true]
   if (source.original) for (const name of IMAGES) yield [`${name}.image.repository`, `${source.registry}/${name}`]
 
   // A chart that sees the cluster adds the requests that fit. The trial has seen it for a tool that does not.

@@ -14,9 +14,13 @@ export interface ChartChange {
   readonly isPlainHttp: boolean
 }
 
+type K3sChart = KubeObject & { spec?: { failurePolicy?: string } }
+
 const CHART = 'metallb'
 /** A new one, because other releases may use the present HelmRepository. */
 const FLUX_REPOSITORY = 'metallb-ts'
+/** Speakers are replaced one at a time. By default Flux gives up after 5 minutes, and k0s rolls back after 10. */
+const TIMEOUT = '30m'
 
 /** YAML documents, each with a comment that says where it belongs. */
 export function chartLines({ tool, object }: Manager, running: Running, change: ChartChange): string[] {
@@ -90,24 +94,33 @@ function forFlux({ main }: Running, { repository, version, values, isPlainHttp }
     ...yamlLines(source),
     '---',
     `${title}. Remove its chartRef, if it has one. The timeout lets speakers be replaced one at a time:`,
-    ...yamlLines({ spec: { timeout: '30m', chart: { spec: { chart: CHART, version, sourceRef } }, values } }),
+    ...yamlLines({ spec: { timeout: TIMEOUT, chart: { spec: { chart: CHART, version, sourceRef } }, values } }),
   ]
 }
 
-function forK3s({ metadata }: KubeObject, { repository, version, values, isPlainHttp }: ChartChange): string[] {
+/** By default k3s uninstalls a release that has failed, as after a change that the chart's Job refuses. */
+function forK3s(chart: K3sChart, { repository, version, values, isPlainHttp }: ChartChange): string[] {
+  const keepsFailedRelease = ['abort', 'retry'].includes(chart.spec?.failurePolicy ?? '')
   const spec = {
     chart: chartUrlOf(repository),
     version,
     plainHTTP: isPlainHttp || undefined,
+    failurePolicy: keepsFailedRelease ? undefined : 'retry',
     valuesContent: asText(values),
   }
-  return [`# In the HelmChart ${metadata.name}${repository ? '. Remove its spec.repo' : ''}:`, ...yamlLines({ spec })]
+  return [
+    `# In the HelmChart ${chart.metadata.name}${repository ? '. Remove its spec.repo' : ''}:`,
+    ...(keepsFailedRelease
+      ? []
+      : ['# If kubectl explain helmchart.spec.failurePolicy does not list retry, set abort.']),
+    ...yamlLines({ spec }),
+  ]
 }
 
 function forK0s({ release }: Running, { repository, version, values }: ChartChange): string[] {
-  const entry = { name: release, chartname: chartUrlOf(repository), version, values: asText(values) }
+  const entry = { name: release, chartname: chartUrlOf(repository), version, timeout: TIMEOUT, values: asText(values) }
   return [
-    "# In k0s's configuration. If you have created the Chart yourself, change its chartName, version and values:",
+    "# In k0s's configuration. If you have created the Chart yourself, change its chartName, version, timeout and values:",
     ...yamlLines({ spec: { extensions: { helm: { charts: [entry] } } } }),
   ]
 }

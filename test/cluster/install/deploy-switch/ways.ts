@@ -109,9 +109,10 @@ async function refuseAddressPool(t: TestContext, upstream: Upstream): Promise<vo
   await underTraffic(t, 'to an IPAddressPool', () => withoutWebhooks(upstream, replace))
 }
 
-/** Helm deletes the CRDs with the pools, and the Services keep their addresses in the status. */
+/** The pools go with their CRDs, and the Services keep their addresses in the status. */
 async function uninstallAndDeploy(t: TestContext, { release, namespace }: Upstream): Promise<void> {
   await shell(`helm uninstall ${release} --namespace ${namespace} --wait`)
+  await shell('kubectl delete --ignore-not-found crd $(kubectl api-resources --api-group=metallb.io -o name)')
   const range = ['--addresses', SPARE_ADDRESS]
   const output = await mustDeploy(t, ...range, ...consentIn(await refusalOf(...range), 'one'))
   assert.match(output, /default\/one would lose .* acceptLoss permits that/)

@@ -1,6 +1,7 @@
 # Our chart, rendered without entries, with only the fields that a plan reads.
 rendered:
   - { kind: Secret, metadata: { name: metallb-helm-configuration }, entries: [] }
+  - { kind: CustomResourceDefinition, metadata: { name: ipaddresspools.metallb.io, annotations: { helm.sh/resource-policy: keep } } }
   - { kind: ServiceAccount, metadata: { name: speaker, namespace: metallb-system } }
   - { kind: PriorityClass, metadata: { name: metallb-system-metallb-speaker } }
   - kind: ClusterRole

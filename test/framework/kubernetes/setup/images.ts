@@ -2,6 +2,7 @@
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { KNOWN_MEMORY_FLAGS, START_FLAGS } from '../../../../src/adapters/system/node-flags.ts'
+import { PLACEHOLDER_REGISTRY } from '../../../../src/core/kubernetes/images.ts'
 import { must } from '../../../../src/lab/index.ts'
 import { areImagesCurrent } from '../../../../tools/image/built.ts'
 import { VERSION } from '../../../../tools/manifests/version.ts'
@@ -15,7 +16,7 @@ const DIR = resolve('build/cluster-images')
 const SLOW = { timeoutMs: 900_000 }
 const DAEMONS = ['controller', 'speaker']
 /** The registry of the guides. */
-const REGISTRY = 'registry.example.com'
+export const REGISTRY = 'registry.example.com/metallb-ts'
 
 /** A container of this image answers HTTP with the name of its node and the address of the client. */
 const WEB_PAGE = `#!/bin/sh
@@ -35,8 +36,8 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
   cpSync(IMAGES, layout, { recursive: true })
   for (const daemon of DAEMONS) {
     // `next` and `upstream` stand for another version where only the rollout matters.
-    const names = [VERSION, 'next', 'upstream'].map(tag => `docker.io/metallb-ts/${daemon}:${tag}`)
-    await addNames(`${layout}:${daemon}`, [...names, `${REGISTRY}/metallb-ts/${daemon}:${VERSION}`])
+    const names = [VERSION, 'next', 'upstream'].map(tag => `${PLACEHOLDER_REGISTRY}/${daemon}:${tag}`)
+    await addNames(`${layout}:${daemon}`, [...names, `${REGISTRY}/${daemon}:${VERSION}`])
   }
   for (const release of releases) {
     const files = await buildRelease(release)
@@ -47,11 +48,11 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
     await umoci('insert', image, join(files, dirname(release.bundle)), '/metallb/dist')
     for (const daemon of DAEMONS) {
       const entrypoint = ['node', ...START_FLAGS, ...KNOWN_MEMORY_FLAGS, '/metallb/dist/metallb.js', daemon]
-      const name = `docker.io/metallb-ts/${daemon}:${release.commit}`
+      const name = `${PLACEHOLDER_REGISTRY}/${daemon}:${release.commit}`
       await umoci('config', image, `--tag=${name}`, ...entrypoint.map(word => `--config.entrypoint=${word}`))
-      // Until package.json gets the next version, that tag belongs to this checkout.
-      if (release.version && release.version !== VERSION)
-        await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
+      await addNames(`${layout}:${name}`, [`${REGISTRY}/${daemon}:${release.commit}`])
+      // The name in the release's own chart.
+      if (release.version) await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
     }
   }
   // containerd cannot start an image that also has a name without a registry.

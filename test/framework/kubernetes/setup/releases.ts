@@ -4,7 +4,6 @@ import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { must } from '../../../../src/lab/index.ts'
 import { OWN_ARCHITECTURE } from '../../../../tools/image/layers.ts'
-import { VERSION } from '../../../../tools/manifests/version.ts'
 
 export interface Release {
   readonly commit: string
@@ -25,10 +24,11 @@ export const RELEASES: readonly Release[] = [
   { commit: '1a0e5a03', version: '0.5.0', bundle: 'dist/daemons/metallb.js' },
   { commit: '9457ba49', version: '0.6.0', bundle: 'dist/daemons/metallb.js' },
   { commit: 'a7d99726', version: '0.7.0', bundle: 'dist/daemons/metallb.js' },
+  { commit: '3ae035a7', version: '0.8.0', bundle: 'dist/daemons/metallb.js' },
 ]
 
-/** The newest one whose images have another tag than those of this checkout. */
-export const LAST_RELEASE: Release = RELEASES.findLast(({ version }) => version !== VERSION)!
+/** It can have the version of this checkout, so tests tell their images apart by the commit. */
+export const LAST_RELEASE: Release = RELEASES.at(-1)!
 
 /** Its installer is `npm run deploy`, which needs a clone. */
 export const LAST_WITHOUT_INSTALL: Release = releaseAt('9457ba49')

@@ -1,0 +1,55 @@
+{{/*
+RBAC cannot limit a patch to some fields, so a ValidatingAdmissionPolicy does: (list . $policy)
+The policy has a `name`, the `group` and `resource` that it guards, the `purpose` of the patch, and `rules`. Those are expressions
+of CEL, which compare `variables.new` with `variables.old`.
+*/}}
+{{- define "metallb.patchPolicy" -}}
+{{- $root := first . }}
+{{- $policy := last . }}
+{{- $name := print $root.Release.Namespace "-" (include "metallb.fullname" $root) "-" $policy.name }}
+{{- $account := include "metallb.component.account" (list $root "controller") }}
+{{- /* Kubernetes has this kind since 1.30. */}}
+{{- $isServed := $root.Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
+{{- if or $isServed (not (include "metallb.seesCluster" .)) }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}
+  labels: {{- include "metallb.labels" $root | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - { apiGroups: [{{ quote $policy.group }}], apiVersions: ['*'], resources: [{{ $policy.resource }}], operations: [UPDATE] }
+  # The API server evaluates nothing else for other accounts, so a rule that fails cannot block them.
+  matchConditions:
+    - name: controller
+      expression: request.userInfo.?username.orValue('') == 'system:serviceaccount:{{ $root.Release.Namespace }}:{{ $account }}'
+  # Without their types, objects are maps. So the rules also cover fields that Kubernetes adds later.
+  variables:
+    - { name: new, expression: dyn(object) }
+    - { name: old, expression: dyn(oldObject) }
+  validations:
+    {{- range prepend $policy.rules (include "metallb.sameExcept" (list ".metadata" "'generation', 'managedFields'")) }}
+    - expression: {{ quote . }}
+      message: MetalLB's controller may only {{ $policy.purpose }}
+    {{- end }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}
+  labels: {{- include "metallb.labels" $root | nindent 4 }}
+spec:
+  policyName: {{ $name }}
+  validationActions: [Deny]
+{{- end }}
+{{- end }}
+
+{{/* The rule that nothing but these fields is added, changed or removed below a path: (list ".status" "'conditions'") */}}
+{{- define "metallb.sameExcept" -}}
+{{- $new := print "variables.new" (first .) }}
+{{- $old := print "variables.old" (first .) -}}
+[{{ $new }}, {{ $old }}].all(fields, fields.all(name, name in [{{ last . }}] || {{ $new }}[?name] == {{ $old }}[?name]))
+{{- end }}
