@@ -2549,6 +2549,7 @@ spec:
       - UPDATE
       resources:
       - pods/status
+      scope: Namespaced
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
@@ -2590,6 +2591,7 @@ spec:
       - UPDATE
       resources:
       - endpointslices
+      scope: Namespaced
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]

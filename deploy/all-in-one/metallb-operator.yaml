@@ -3835,6 +3835,7 @@ spec:
       - UPDATE
       resources:
       - pods/status
+      scope: Namespaced
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
@@ -3876,6 +3877,7 @@ spec:
       - UPDATE
       resources:
       - endpointslices
+      scope: Namespaced
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]

@@ -49,12 +49,14 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'frr-k8s/daemon/rbac.yaml': frrK8s.rbac(),
     'frr-k8s/daemon/webhook.yaml': frrK8s.webhook(),
     'fast-endpoint-removal/controller.yaml': [addedArguments(controller, render('controller', REMOVAL))],
-    'fast-endpoint-removal/role/role.yaml': ofKind(removal, /Role$|Policy/),
+    'fast-endpoint-removal/role/role.yaml': ofKind(removal, /Role$/),
+    'fast-endpoint-removal/role/policy.yaml': ofKind(removal, /Policy/),
     'fast-endpoint-removal/binding.yaml': ofKind(removal, /RoleBinding$/),
     'remove-backend-endpoints/controller.yaml': [
       addedArguments(render('controller', REMOVAL), render('controller', BACKENDS)),
     ],
-    'remove-backend-endpoints/role/role.yaml': ofKind(backends, /Role$|Policy/),
+    'remove-backend-endpoints/role/role.yaml': ofKind(backends, /Role$/),
+    'remove-backend-endpoints/role/policy.yaml': ofKind(backends, /Policy/),
     'remove-backend-endpoints/binding.yaml': ofKind(backends, /RoleBinding$/),
     'high-availability/controller.yaml': [
       addedArguments(render('controller', BACKENDS), render('controller', HIGH_AVAILABILITY)),

@@ -1,7 +1,7 @@
 /**
  * Pods without a CPU request lose the processor first on a busy node. With high availability they get one, and a
  * PriorityClass with which they get their place on a full node. That can evict another Pod, and the operator does not
- * look for room, so a plain installation has neither. Both are also left out where the namespace could refuse such Pods.
+ * look for room, so a plain installation has neither. Both are also left out where the namespace could refuse them.
  */
 import type { DaemonSetResource, DeploymentResource, MetalLBSpec, PodSettings, PodTemplate } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'

@@ -150,15 +150,6 @@ export const BUILT_IN: readonly Resource[] = [
     { kind: 'DaemonSet', plural: 'daemonsets', shortNames: ['ds'], ...workload },
   ]),
   ...group('networking.k8s.io', 'v1', [{ kind: 'NetworkPolicy', plural: 'networkpolicies', shortNames: ['netpol'] }]),
-  ...group('policy', 'v1', [
-    {
-      kind: 'PodDisruptionBudget',
-      plural: 'poddisruptionbudgets',
-      shortNames: ['pdb'],
-      countsGenerations: true,
-      ...withStatus,
-    },
-  ]),
   ...group('rbac.authorization.k8s.io', 'v1', [
     { kind: 'Role', plural: 'roles', names: 'path' },
     { kind: 'RoleBinding', plural: 'rolebindings', names: 'path' },

@@ -38,10 +38,9 @@ describe('kubectl apply -f', () => {
       const created = (await shell(`kubectl apply -f ${file}`)).split('\n')
       assert.ok(created.length > 10)
       for (const line of created) assert.match(line, / created$/)
-      // kubectl always patches the selector of a PodDisruptionBudget and the rules of a webhook, and prints
-      // `configured`.
+      // kubectl always patches the rules of a webhook, and prints `configured`.
       for (const line of (await shell(`kubectl apply -f ${file}`)).split('\n'))
-        assert.match(line, / unchanged$|^(poddisruptionbudget|validatingwebhookconfiguration).* configured$/)
+        assert.match(line, / unchanged$|^validatingwebhookconfiguration.* configured$/)
       // The namespace is deleted first, together with objects that kubectl deletes afterwards.
       await shell(`kubectl delete --ignore-not-found -f ${file}`)
       assert.deepEqual(await globalObjects(), [])

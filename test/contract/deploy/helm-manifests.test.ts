@@ -54,7 +54,7 @@ test('the values for high availability give the daemons the flags that its compo
     objects,
   )
   const patches = globSync([
-    'deploy/{high-availability,node-agent,keep-connections,avoid-dead-nodes}/[crs]*.yaml',
+    'deploy/{high-availability,node-agent,keep-connections,avoid-dead-nodes}/{controller,return-path,speaker}.yaml',
     'deploy/{fast-endpoint-removal,remove-backend-endpoints}/controller.yaml',
   ])
   assert.equal(patches.length, 8)

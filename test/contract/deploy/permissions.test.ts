@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { parseAllDocuments } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
 import * as api from '../../../src/api/index.ts'
 import { TYPES } from '../../../src/control/controller/webhooks/endpoints.ts'
 import type { ResourceType } from '../../../src/core/kubernetes/object.ts'
@@ -212,10 +212,8 @@ test('the additions for fast endpoint removal permit its requests in all namespa
   const store = storeOf(OURS)
   const refused = (daemon: Daemon) => requests.filter(request => !isGranted(store, daemon, request)).map(textOf)
   const add = (component: string) => {
-    for (const file of ['role/role.yaml', 'binding.yaml']) {
-      const [roleOrBinding] = parseAllDocuments(readFileSync(`deploy/${component}/${file}`, 'utf8'))
-      put(store, roleOrBinding!.toJS())
-    }
+    for (const file of ['role/role.yaml', 'binding.yaml'])
+      put(store, parse(readFileSync(`deploy/${component}/${file}`, 'utf8')))
   }
   const reading = (...kinds: string[]) => kinds.flatMap(kind => [`list ${kind}`, `watch ${kind}`])
   const forPods = ['get pods', 'patch pods/status', 'get daemonsets', 'get statefulsets']

@@ -100,7 +100,7 @@ export async function imagesOf(component: string): Promise<string[]> {
   return (await podsOf(component)).map(({ spec }) => spec?.containers?.[0]?.image ?? '')
 }
 
-/** Waits until MetalLB is rolled out, and all its images have this tag. An operator changes the workloads only later. */
+/** Waits until all images of MetalLB have this tag, and are rolled out. */
 export async function runsOnly(tag: string): Promise<void> {
   await until(async () => {
     const images = await kubectl('get', 'deployments,daemonsets', '--output=jsonpath={..containers[*].image}')

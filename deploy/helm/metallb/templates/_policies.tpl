@@ -21,7 +21,11 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     resourceRules:
-      - { apiGroups: [{{ quote $policy.group }}], apiVersions: ['*'], resources: [{{ $policy.resource }}], operations: [UPDATE] }
+      - apiGroups: [{{ quote $policy.group }}]
+        apiVersions: ['*']
+        resources: [{{ $policy.resource }}]
+        operations: [UPDATE]
+        scope: Namespaced
   # The API server evaluates nothing else for other accounts, so a rule that fails cannot block them.
   matchConditions:
     - name: controller

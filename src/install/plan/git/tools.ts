@@ -120,7 +120,7 @@ function forK3s(chart: K3sChart, { repository, version, values, isPlainHttp }: C
 function forK0s({ release }: Running, { repository, version, values }: ChartChange): string[] {
   const entry = { name: release, chartname: chartUrlOf(repository), version, timeout: TIMEOUT, values: asText(values) }
   return [
-    "# In k0s's configuration. If you have created the Chart yourself, change its chartName, version, timeout and values:",
+    "# In k0s's configuration. In a Chart of your own, change chartName, version, timeout and values:",
     ...yamlLines({ spec: { extensions: { helm: { charts: [entry] } } } }),
   ]
 }
