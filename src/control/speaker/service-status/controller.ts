@@ -225,9 +225,9 @@ export class ServiceStatusController<State extends object> implements Task {
   }
 
   async #patch(service: string, ref: ObjectRef, body: object, subresource?: 'status'): Promise<void> {
+    const { kube } = this.#options
     try {
-      const written = await this.#options.kube.patch(this.#kind.type, ref, { type: 'merge', body }, subresource)
-      this.#existing.written(service, written)
+      await this.#existing.write(service, () => kube.patch(this.#kind.type, ref, { type: 'merge', body }, subresource))
     } catch (error) {
       if (error instanceof KubeError && error.code === 'NOT_FOUND') this.#existing.deleted(service, ref)
       throw error
@@ -249,9 +249,8 @@ export class ServiceStatusController<State extends object> implements Task {
       ownerReferences: [owner],
     }
     this.#uncertain.add(service)
-    const created = await kube.create(type, { metadata, spec: {} })
+    const created = await this.#existing.write(service, () => kube.create(type, { metadata, spec: {} }))
     this.#uncertain.delete(service)
-    this.#existing.written(service, created)
     await this.#patch(service, { name: created.metadata.name, namespace }, { status }, 'status')
   }
 

@@ -7,6 +7,8 @@ import type { ServiceStatusResource } from './desired.ts'
 export class ExistingStatuses {
   readonly #byService = new Map<string, readonly ServiceStatusResource[]>()
   readonly #versions: AwaitedVersions
+  /** For each Service with a write under way: the names of the objects that were deleted since it began. */
+  readonly #deletedMeanwhile = new Map<string, Set<string>>()
 
   constructor(clock: Clock) {
     this.#versions = new AwaitedVersions(clock)
@@ -25,8 +27,20 @@ export class ExistingStatuses {
     return !isKnown
   }
 
-  /** The answer to an own write. */
-  written(service: string, object: ServiceStatusResource): void {
+  /** Makes an own write, one at a time for a Service. Its answer counts unless the object was deleted since. */
+  async write(service: string, request: () => Promise<ServiceStatusResource>): Promise<ServiceStatusResource> {
+    const deleted = new Set<string>()
+    this.#deletedMeanwhile.set(service, deleted)
+    try {
+      const object = await request()
+      if (!deleted.has(object.metadata.name)) this.#written(service, object)
+      return object
+    } finally {
+      this.#deletedMeanwhile.delete(service)
+    }
+  }
+
+  #written(service: string, object: ServiceStatusResource): void {
     // The watch may be faster than the answer. The cache's object is smaller, and is in memory anyway.
     if (this.#has(service, object)) return
     this.#versions.expect(objectKey(object.metadata), object.metadata.resourceVersion)
@@ -34,6 +48,7 @@ export class ExistingStatuses {
   }
 
   deleted(service: string, ref: ObjectRef): void {
+    this.#deletedMeanwhile.get(service)?.add(ref.name)
     this.#versions.forget(objectKey(ref))
     const others = this.of(service).filter(({ metadata }) => metadata.name !== ref.name)
     if (others.length === 0) this.#byService.delete(service)

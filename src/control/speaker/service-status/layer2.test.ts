@@ -294,6 +294,21 @@ test('an object is not created twice if the answer to its creation was lost', as
   assert.deepEqual(nodesOf(objects()), ['w1'])
 })
 
+test('an object is created again if its deletion is seen before the answer to the write of its status', async () => {
+  const { kube, objects, announce, settle } = bench()
+  const patch = kube.patch.bind(kube)
+  kube.patch = async (...request) => {
+    kube.patch = patch
+    const written = await patch(...request)
+    await kube.delete(serviceL2Statuses, written.metadata)
+    await settle()
+    return written
+  }
+  await announce('all')
+  await settle()
+  assert.deepEqual(nodesOf(objects()), ['w1'])
+})
+
 test('an object without the labels of a Service is ignored', async () => {
   const { kube, log, settle } = bench()
   kube.put(serviceL2Statuses, {
