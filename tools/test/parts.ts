@@ -64,6 +64,7 @@ const TABLE: readonly Row[] = [
   ['slow/keep-connections', 'weekly', 9.8, 'slow test/e2e/node-agent/keep-connections.slow.test.ts'],
   ['slow/lasting-faults', 'weekly', 2.9, 'slow test/e2e/endurance/lasting-faults.slow.test.ts'],
   ['slow/leaks', 'weekly', 3.1, 'slow test/e2e/endurance/leaks.slow.test.ts'],
+  ['slow/new-key', 'weekly', 5.7, 'slow test/e2e/failover/new-key.slow.test.ts'],
   ['slow/out-of-window', 'weekly', 1.9, 'slow test/e2e/node-agent/out-of-window.slow.test.ts'],
   ['slow/other-speakers', 'weekly', 2.8, 'slow test/e2e/failover/other-speakers.slow.test.ts'],
   ['slow/page', 'weekly', 3, 'slow test/e2e/inspect/page.slow.test.ts'],

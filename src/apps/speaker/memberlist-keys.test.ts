@@ -51,7 +51,10 @@ test('keys are reloaded when kubelet replaces the Secret, unless it is missing o
   t.after(() => volume.remove())
   volume.put({ secretkey: 'first' })
   const applied: string[][] = []
-  const reload = new KeyReload(volume.directory, new FakeLog(), secrets => applied.push(texts(secrets)))
+  const reload = new KeyReload(volume.directory, new FakeLog(), {
+    set: secrets => applied.push(texts(secrets)),
+    stop() {},
+  })
   reload.start()
   t.after(() => reload.stop())
   volume.put({ secretkey: 'first', 'secretkey-next': 'second' })
@@ -70,7 +73,7 @@ test('keys are reloaded when kubelet replaces the Secret, unless it is missing o
 
 test('if the key files cannot be watched, that is logged', () => {
   const log = new FakeLog()
-  const reload = new KeyReload(join(tmpdir(), 'memberlist-keys-absent'), log, () => {})
+  const reload = new KeyReload(join(tmpdir(), 'memberlist-keys-absent'), log, { set() {}, stop() {} })
   reload.start()
   reload.stop()
   assert.deepEqual(

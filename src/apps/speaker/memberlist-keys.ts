@@ -3,6 +3,7 @@ import { hash } from 'node:crypto'
 import { type FSWatcher, readdirSync, readFileSync, watch } from 'node:fs'
 import { join } from 'node:path'
 import { aesGcm } from '../../adapters/system/aead.ts'
+import type { KeyChange } from '../../control/speaker/membership/index.ts'
 import type { Logger, Task } from '../../ports/index.ts'
 import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'
 import { Fatal } from '../daemon.ts'
@@ -40,13 +41,13 @@ export class KeyReload implements Task {
   readonly name = 'memberlist keys'
   readonly #directory: string
   readonly #log: Logger
-  readonly #apply: (secrets: readonly Uint8Array[]) => void
+  readonly #keys: Pick<KeyChange, 'set' | 'stop'>
   #watcher: FSWatcher | undefined
 
-  constructor(directory: string, log: Logger, apply: (secrets: readonly Uint8Array[]) => void) {
+  constructor(directory: string, log: Logger, keys: Pick<KeyChange, 'set' | 'stop'>) {
     this.#directory = directory
     this.#log = log
-    this.#apply = apply
+    this.#keys = keys
   }
 
   /** If the node allows no further watches (`fs.inotify`), the speaker runs with the keys that it has read. */
@@ -63,13 +64,14 @@ export class KeyReload implements Task {
 
   stop(): void {
     this.#watcher?.close()
+    this.#keys.stop()
   }
 
   /** Ignores a missing or empty Secret, so that encryption is never turned off in a running process. */
   #reload(): void {
     try {
       const secrets = readSecrets(this.#directory)
-      if (secrets.length > 0) this.#apply(secrets)
+      if (secrets.length > 0) this.#keys.set(secrets)
     } catch (error) {
       this.#log.debug({ op: 'memberlistKeys', error, msg: 'cannot read the key files, still using the previous keys' })
     }

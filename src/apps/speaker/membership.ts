@@ -6,6 +6,7 @@ import {
   CombinedMembership,
   disabledMembership,
   followSpeakers,
+  KeyChange,
   Majority,
   MemberlistMembership,
   MemberlistMetrics,
@@ -127,10 +128,11 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),
     heartbeats,
   })
-  const reload = new KeyReload(directory, log, fresh => {
+  const apply = (fresh: readonly Uint8Array[]) => {
     memberlist.keyring = keyringOf(fresh, config)
     if (heartbeats !== undefined) heartbeats.secrets = fresh
-  })
+  }
+  const reload = secrets.length > 0 && new KeyReload(directory, log, new KeyChange({ secrets, apply, clock, log }))
   const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
     membership,
@@ -141,7 +143,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
       const failedProbes = memberlist.failedProbes()
       return { ...(refusedPackets.length > 0 && { refusedPackets }), ...(failedProbes.length > 0 && { failedProbes }) }
     },
-    tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
+    tasks: [memberlistMetrics, ...(reload ? [reload] : []), orFatal(membership)],
     onProgress: () => heartbeats?.pulse?.(),
     refreshNeighbors: links => new NeighborRefresh({ links, overdue: () => membership.overdueAddresses() }),
     watchSubnets: (interfaces, excludes) =>

@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
+import { secrets } from '../../../src/api/index.ts'
 import { type Lab, run, waitFor } from '../../../src/lab/index.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { sh } from '../../framework/lab/commands.ts'
@@ -79,9 +80,13 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
   })
 
   test('status fails while one speaker has another memberlist key', async t => {
-    const file = join(lab.dir, 'ml_secret_key/node3/secretkey')
-    const key = readFileSync(file)
-    writeFileSync(file, 'another key')
+    const secret = { namespace: 'metallb-system', name: 'memberlist' }
+    const restartWith = async (data: object | undefined) => {
+      await lab.kube.patch(secrets, secret, { type: 'merge', body: { data } })
+      await lab.restartSpeaker('node3')
+    }
+    const { data } = await lab.kube.get(secrets, secret)
+    await restartWith({ secretkey: btoa('another key') })
     const expected = /The speaker on node3 has another memberlist key.*Several nodes announce the same address/s
     const { code, stdout } = await waitFor(async () => {
       const output = await ctl('status')
@@ -89,7 +94,7 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     }, 'both problems')
     t.diagnostic(stdout)
     assert.equal(code, 1)
-    writeFileSync(file, key)
+    await restartWith(data)
     assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
   })
 
