@@ -1,6 +1,6 @@
 import { parseDuration } from '../../core/config/index.ts'
 import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
-import { FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
+import { FEW_ADDRESSES, FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
 import { commonFlags } from '../common-flags.ts'
 import { Fatal } from '../daemon.ts'
 import type { FlagSpecs, FlagValues } from '../flags.ts'
@@ -118,8 +118,9 @@ export const speakerFlags = {
     env: 'METALLB_ARP_FRAMES_PER_SECOND',
     help:
       'limit of unsolicited ARP frames per second and interface; ' +
-      `set it to ${FRAMES_PER_SECOND} for switches with ARP inspection, which shut a port at 15; 0: no limit; ` +
-      `not set: gratuitous ARP leaves at once, and the other frames are limited to ${FRAMES_PER_SECOND}`,
+      `not set: a node with up to ${FEW_ADDRESSES} addresses stays below the 15 ` +
+      'at which ARP inspection shuts a port; ' +
+      `set it to ${FRAMES_PER_SECOND} for more addresses on such a switch; 0: no limit`,
   },
   'quiet-takeover': {
     type: 'string',

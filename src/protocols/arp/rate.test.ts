@@ -1,5 +1,5 @@
 // Switches with ARP inspection shut a port that sends 15 frames in a second. With the limit a speaker sends fewer than
-// 10 that are not replies. By default only gratuitous ARP is exempt from it.
+// 10 that are not replies. By default a node with up to eight addresses sends fewer than 15.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, macBytes, parseAddress } from '../../core/ip/index.ts'
@@ -234,6 +234,59 @@ test('by default gratuitous packets do not use up the frames that takeovers and 
   responder.query('eth0', number('192.168.1.9'))
   run(100, 101)
   assert.ok(sent.some(({ ip }) => ip === '192.168.1.9'))
+})
+
+for (const count of [1, 2, 5, 8]) {
+  test(`by default ${count} addresses are announced at once, and again, with fewer than 15 frames a second`, () => {
+    const { responder, sent, run } = byDefault()
+    responder.change(claims(count), [], 0)
+    run(0, 1)
+    assert.equal(addressesIn(sent), count)
+    assert.equal(sent.length, Math.min(2 * count, 14), 'a request for each address, and a reply if there is room')
+    run(1, 60_000)
+    assert.ok(peakRate(sent) < 15, `${peakRate(sent)}`)
+    assert.equal(addressesIn(sent.filter(({ atMs }) => atMs >= 4400)), count)
+    assert.ok(sent.at(-1)!.atMs < 7000, `the last repetition was at ${sent.at(-1)!.atMs} ms`)
+  })
+
+  test(`by default ${count} addresses stay below 15 frames while a link flaps, with scans and queries`, () => {
+    const { responder, sent, run } = byDefault()
+    responder.change(claims(count), [], 0)
+    for (let now = 0; now < 20_000; now += 300) {
+      responder.setInterfaces([{ ...ETH0, carrier: false }], now)
+      responder.setInterfaces([ETH0], now)
+      responder.setTime(now)
+      for (const key of responder.addresses.keys()) responder.request(1, key, count)
+      responder.query('eth0', number('192.168.1.9'))
+      responder.repeat([...responder.addresses.keys()], now)
+      run(now, now + 300)
+    }
+    assert.equal(peakRate(sent), 14)
+  })
+}
+
+test('by default repetitions leave room for the addresses that come later, one by one or together', () => {
+  for (const before of [1, 2, 4, 7])
+    for (const apartMs of [0, 2, 60])
+      for (const startMs of [10, 200, 1150, 6010]) {
+        const { responder, sent, run } = byDefault()
+        responder.change(claims(before), [], 0)
+        run(0, startMs - 5)
+        responder.repeat([...responder.addresses.keys()], startMs - 5)
+        run(startMs - 5, startMs)
+        for (let index = before; index < 8; index++) {
+          const now = startMs + (index - before) * apartMs
+          responder.change(claims(8).slice(index, index + 1), [], now)
+          run(now, now + Math.max(1, apartMs))
+          assert.equal(sent.find(({ ip }) => ip === `192.168.2.${index}`)?.atMs, now)
+        }
+        assert.ok(peakRate(sent) < 15, `${peakRate(sent)}`)
+      }
+})
+
+test('by default a scan for 1,000 addresses does not wait', () => {
+  const { responder } = byDefault()
+  assert.ok(claims(1000).every(([key]) => responder.request(1, key, 1000) === 'sent'))
 })
 
 for (const code of ['EWOULDBLOCK', 'ENOBUFS']) {

@@ -10,8 +10,8 @@ export interface AnnouncementTiming {
   /** Milliseconds between refreshing announcements. 0, the default, for none. */
   readonly refreshMs?: number
   /**
-   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP
-   * leaves at once, and the other frames are limited to `FRAMES_PER_SECOND`.
+   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default the first
+   * gratuitous packets leave at once, and a node with few addresses stays below the limit of ARP inspection.
    */
   readonly arpFramesPerSecond?: number | undefined
 }

@@ -74,8 +74,8 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   readonly #claims = new ClaimCounter(LINES_PER_SECOND)
   readonly #silent = new SilentLinks()
   readonly #protocols = { arp: new ArpProtocol(), ndp: new NdpProtocol() }
-  readonly #scans = new Scans((link, key) =>
-    isIPv4(key) ? this.#arp.request(link, key) : this.#ndp.request(link, key),
+  readonly #scans = new Scans((link, key, size) =>
+    isIPv4(key) ? this.#arp.request(link, key, size) : this.#ndp.request(link, key, size),
   )
   readonly #former = new FormerAddresses({
     scans: this.#scans,

@@ -1,4 +1,4 @@
-import type { Key } from './messages.ts'
+import { isIPv4, type Key } from './messages.ts'
 
 /** How long hosts have to answer after the last request of a scan. */
 const ANSWER_MS = 100
@@ -7,12 +7,16 @@ const BATCH = 8
 /** The pause when the limit of frames allows no request. */
 const LIMITED_MS = 50
 
-/** `limited`: the frame has to wait. `closed`: the interface has no socket for the address's family. */
-type SendRequest = (link: number, key: Key) => 'sent' | 'limited' | 'closed'
+/**
+ * `size`: how many addresses of that family the scan has. `limited`: the frame has to wait. `closed`: the interface has
+ * no socket for the address's family.
+ */
+type SendRequest = (link: number, key: Key, size: number) => 'sent' | 'limited' | 'closed'
 
 interface Scan {
   /** The index of the interface. */
   readonly link: number
+  readonly sizes: { readonly ipv4: number; readonly ipv6: number }
   readonly unsent: Key[]
   readonly unanswered: Set<Key>
   readonly done: (unanswered: Key[]) => void
@@ -39,7 +43,9 @@ export class Scans {
 
   /** Returns a function that cancels the scan. */
   start(link: number, keys: readonly Key[], done: Scan['done']): () => void {
-    const scan = { link, unsent: [...keys], unanswered: new Set(keys), done, dueMs: 0 }
+    const ipv4 = keys.filter(isIPv4).length
+    const sizes = { ipv4, ipv6: keys.length - ipv4 }
+    const scan = { link, sizes, unsent: [...keys], unanswered: new Set(keys), done, dueMs: 0 }
     this.#scans.add(scan)
     return () => this.#scans.delete(scan)
   }
@@ -60,10 +66,10 @@ export class Scans {
   }
 
   /** Returns the pause that follows. */
-  #sendBatch({ link, unsent, unanswered }: Scan): number {
+  #sendBatch({ link, sizes, unsent, unanswered }: Scan): number {
     for (let count = 0; count < BATCH; count++) {
       const key = unsent.at(-1)!
-      const result = this.#request(link, key)
+      const result = this.#request(link, key, isIPv4(key) ? sizes.ipv4 : sizes.ipv6)
       if (result === 'limited') return LIMITED_MS
       if (result === 'closed') unanswered.delete(key) // without a request, silence proves nothing
       unsent.pop()

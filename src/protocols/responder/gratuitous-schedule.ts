@@ -109,16 +109,27 @@ export class GratuitousSchedule<K> {
     return false
   }
 
-  /** What to send next, valid until the next call; undefined where nothing is due. */
-  take(nowMs: number): Due<K> | undefined {
+  /** Whether some pair has not had any packet since it started. */
+  get hasFirstPacket(): boolean {
+    return this.#queues[0]!.first !== undefined
+  }
+
+  /** How many addresses are announced on the interface. */
+  countOn(link: number): number {
+    return this.#pairs.get(link)?.size ?? 0
+  }
+
+  /**
+   * What to send next, valid until the next call; undefined where nothing is due. With `isSparing`, some repetitions
+   * are left out.
+   */
+  take(nowMs: number, isSparing = false): Due<K> | undefined {
     const next = this.nextAt()
     if (next === undefined || next > nowMs) return undefined
     this.#isNextKnown = false
     for (let step = 0; step < this.#steps.length; step++) {
-      const pair = this.#shift(step, nowMs)
-      if (pair === undefined) continue
-      if (step + 1 < this.#steps.length) this.#enqueue(step + 1, pair)
-      return at(pair, step % this.#refresh.length)
+      const pair = this.#shift(step, nowMs, isSparing)
+      if (pair !== undefined) return at(pair, step % this.#refresh.length)
     }
     const isRefreshed = this.#refresh.every(({ first }) => first === undefined)
     if (isRefreshed && this.#refreshAt !== undefined && this.#refreshAt <= nowMs) this.#startRefresh(nowMs)
@@ -130,16 +141,32 @@ export class GratuitousSchedule<K> {
     return undefined
   }
 
-  /** The first pair whose time has come. A pair whose repetition is much too late is not announced any further. */
-  #shift(step: number, nowMs: number): Pair<K> | undefined {
+  /**
+   * The first pair whose time has come, which moves on to the next step. A pair whose repetition is much too late is
+   * not announced any further.
+   */
+  #shift(step: number, nowMs: number, isSparing: boolean): Pair<K> | undefined {
     const isRepetition = step >= this.#refresh.length
     for (;;) {
       const pair = this.#queues[step]!.first
-      const lateMs = pair === undefined ? -1 : nowMs - pair.startMs - this.#steps[step]!
+      if (pair === undefined) return undefined
+      const lateMs = nowMs - pair.startMs - this.#steps[step]!
       if (lateMs < 0) return undefined
       this.#queues[step]!.shift()
-      if (!isRepetition || lateMs < TOO_LATE_MS) return pair
+      if (isRepetition && lateMs >= TOO_LATE_MS) continue
+      if (step + 1 < this.#steps.length) this.#enqueue(step + 1, pair)
+      if (!isSparing || !isRepetition || this.#isWorthRepeating(step, nowMs - pair.startMs)) return pair
     }
+  }
+
+  /**
+   * With little room, the packets of an announcement take turns from round to round. A round is left out if the next is
+   * due too: otherwise the rounds would go on for so long that the node may no longer be the owner.
+   */
+  #isWorthRepeating(step: number, elapsedMs: number): boolean {
+    const frames = this.#refresh.length
+    const round = Math.floor(step / frames)
+    return step % frames === round % frames && elapsedMs < (ROUNDS_MS[round + 1] ?? Infinity)
   }
 
   /** When `take` has something to send; undefined for never. */

@@ -1,6 +1,7 @@
 export * from './counters.ts'
 export { FRAMES_PER_SECOND } from './frame-limit.ts'
 export * from './gratuitous-schedule.ts'
+export { FEW_ADDRESSES } from './inspection-limit.ts'
 export { REPETITION_INTERVAL_MS } from './late-repetitions.ts'
 export * from './neighbor-responder.ts'
 export type { NeighborResponderOptions } from './options.ts'

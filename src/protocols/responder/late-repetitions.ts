@@ -15,6 +15,7 @@ export class LateRepetitions<K> {
   /** Each address of a round gets its first frame before any gets its second. */
   #round: readonly K[] = []
   #taken = 0
+  #rounds = 0
   /** These wait for the end of the round, so that all addresses get their turn under a limit of frames. */
   readonly #nextRound = new Set<K>()
   #validUntilMs = -Infinity
@@ -36,14 +37,19 @@ export class LateRepetitions<K> {
     for (const key of keys) this.#nextRound.add(key)
   }
 
-  /** The next packet. It leaves out the addresses that are no longer `isAnnounced`. */
-  take(nowMs: number, isAnnounced: (key: K) => boolean): Due<K> | undefined {
+  /**
+   * The next packet. It leaves out the addresses that are no longer `isAnnounced`. With `isSparing`, the packets of an
+   * announcement take turns from round to round.
+   */
+  take(nowMs: number, isAnnounced: (key: K) => boolean, isSparing = false): Due<K> | undefined {
     this.#dropIfExpired(nowMs)
     while (!this.isEmpty) {
       if (this.#isRoundOver) this.#startRound([...this.#nextRound])
       const place = this.#taken++
       const key = this.#round[place % this.#round.length]!
-      if (isAnnounced(key)) return { link: this.#link, key, frame: Math.floor(place / this.#round.length) }
+      const frame = Math.floor(place / this.#round.length)
+      const hasTurn = !isSparing || frame === this.#rounds % this.#frames
+      if (hasTurn && isAnnounced(key)) return { link: this.#link, key, frame }
     }
     return undefined
   }
@@ -55,6 +61,7 @@ export class LateRepetitions<K> {
   #startRound(keys: readonly K[]): void {
     this.#round = keys
     this.#taken = 0
+    if (keys.length > 0) this.#rounds++
     this.#nextRound.clear()
   }
 

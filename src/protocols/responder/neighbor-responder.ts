@@ -32,7 +32,14 @@ export class NeighborResponder<K, L extends Link> {
   constructor(options: NeighborResponderOptions<K, L>) {
     this.#options = options
     const { protocol, refreshMs, framesPerSecond = 0, limitsGratuitous = true, random, speakers, report } = options
-    this.#outbox = new Outbox({ frames: protocol.frames, refreshMs, framesPerSecond, limitsGratuitous, random })
+    this.#outbox = new Outbox({
+      frames: protocol.frames,
+      refreshMs,
+      framesPerSecond,
+      limitsGratuitous,
+      addresses: () => this.#addresses.size,
+      random,
+    })
     const mayRequest = (link: number) => this.#outbox.mayRequest(link, this.#nowMs)
     const send = (link: number, frame: Uint8Array) => this.#trySend(link, frame)
     this.#query = new AddressQuery({ protocol, interfaces: this.#open, mayRequest, send, report })
@@ -139,13 +146,12 @@ export class NeighborResponder<K, L extends Link> {
     this.#query.query(name, key)
   }
 
-  /** Sends a request under the limit of gratuitous packets, after those for which clients wait. */
-  request(link: number, key: K): 'sent' | 'limited' | 'closed' {
-    const { protocol, limitsGratuitous = true } = this.#options
+  /** Sends a request of a scan for so many `addresses`, if the limit of frames allows it. */
+  request(link: number, key: K, addresses: number): 'sent' | 'limited' | 'closed' {
     const on = this.#open.get(link)
     if (on === undefined) return 'closed'
-    if (limitsGratuitous && !this.#outbox.mayProbe(link, this.#nowMs, this.#isQuerying)) return 'limited'
-    this.#trySend(link, protocol.request(key, on))
+    if (!this.#outbox.mayScan(link, addresses, this.#nowMs, this.#isQuerying)) return 'limited'
+    this.#trySend(link, this.#options.protocol.request(key, on))
     return 'sent'
   }
 

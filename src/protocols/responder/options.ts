@@ -24,8 +24,8 @@ export interface NeighborResponderOptions<K, L extends Link> {
   /** The most frames that are not replies to requests, on one interface in a second; 0, the default, for any number. */
   framesPerSecond?: number
   /**
-   * False if `framesPerSecond` applies only to takeovers and queries, and gratuitous packets leave at once. Default
-   * true.
+   * False if `framesPerSecond` applies only to takeovers and queries, and all frames are under the limit of
+   * `inspection-limit.ts`. Default true.
    */
   limitsGratuitous?: boolean
   /** What heartbeats tell of other speakers; by default nothing. */

@@ -5,6 +5,7 @@
 import type { Random } from '../../ports/index.ts'
 import { FrameLimit } from './frame-limit.ts'
 import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'
+import { FEW_ADDRESSES, InspectionLimit } from './inspection-limit.ts'
 import { LateRepetitions } from './late-repetitions.ts'
 
 /** Frames that gratuitous packets leave for messages to other speakers during a takeover. */
@@ -26,15 +27,22 @@ export interface OutboxOptions {
   readonly frames: number
   readonly refreshMs: number
   readonly framesPerSecond: number
-  /** Whether gratuitous packets count against `framesPerSecond`. Queries to other hosts always do. */
+  /**
+   * Whether gratuitous packets and scans count against `framesPerSecond`, as other queries always do. If not, all
+   * frames are under the `InspectionLimit`.
+   */
   readonly limitsGratuitous: boolean
+  /** How many addresses the node has. */
+  readonly addresses: () => number
   readonly random: Random
 }
 
 interface Port<K> {
+  readonly link: number
   readonly schedule: GratuitousSchedule<K>
   readonly late: LateRepetitions<K>
   readonly limit: FrameLimit
+  readonly inspection: InspectionLimit | undefined
   readonly repetitions: FrameLimit
   /** The packet that the kernel had no room for, and when to try it again. */
   retry?: { readonly due: Due<K>; readonly atMs: number } | undefined
@@ -75,9 +83,9 @@ export class Outbox<K> {
 
   /** The next gratuitous packet that may be sent now. Call `count` if it was sent. */
   take(nowMs: number, isTakingOver: boolean): Due<K> | undefined {
-    for (const [link, port] of this.#ports) {
+    for (const port of this.#ports.values()) {
       if (this.#freeAt(port, isTakingOver) > nowMs) continue
-      const due = takeFrom(port, nowMs) ?? this.#takeLate(link, port, nowMs, isTakingOver)
+      const due = takeFrom(port, nowMs) ?? this.#takeLate(port, nowMs, isTakingOver)
       if (due !== undefined) return due
     }
     return undefined
@@ -98,6 +106,7 @@ export class Outbox<K> {
     const port = this.#port(link)
     port.fullSinceMs = undefined
     if (this.#options.limitsGratuitous) port.limit.count(nowMs)
+    port.inspection?.count(nowMs)
   }
 
   /** The kernel had no room for the packet. Answers whether `take` will return it again. */
@@ -111,9 +120,12 @@ export class Outbox<K> {
 
   /** Whether a message to another speaker or its node may be sent now. It is then counted as sent. */
   mayRequest(link: number, nowMs: number): boolean {
-    const { limit } = this.#port(link)
-    if (limit.freeAt() > nowMs) return false
+    const { schedule, limit, inspection } = this.#port(link)
+    // A quiet takeover may end at any moment, and its addresses are then announced.
+    const unannounced = this.#options.addresses() - schedule.countOn(link)
+    if (limit.freeAt() > nowMs || (inspection !== undefined && inspection.freeAt(unannounced) > nowMs)) return false
     limit.count(nowMs)
+    inspection?.count(nowMs)
     return true
   }
 
@@ -124,9 +136,30 @@ export class Outbox<K> {
     return this.mayRequest(link, nowMs)
   }
 
+  /**
+   * The same for a request of a scan for so many `addresses`. The node may take them all, so by default a scan for many
+   * does not wait.
+   */
+  mayScan(link: number, addresses: number, nowMs: number, isTakingOver: boolean): boolean {
+    const { inspection } = this.#port(link)
+    if (inspection === undefined) return this.mayProbe(link, nowMs, isTakingOver)
+    if (addresses <= FEW_ADDRESSES && inspection.freeAt(0) > nowMs) return false
+    inspection.count(nowMs)
+    return true
+  }
+
+  /** When the limit of frames allows the next gratuitous packet. */
+  #allowedAt({ link, schedule, limit, inspection }: Port<K>, isTakingOver: boolean): number {
+    if (inspection === undefined) return limit.freeAt(isTakingOver ? SPARE : 0)
+    if (schedule.hasFirstPacket) return inspection.freeAt(0)
+    // The rest of a first announcement leaves room for further addresses, and a repetition for a restart of all.
+    return inspection.freeAt(FEW_ADDRESSES - (schedule.hasFirstAnnouncement ? schedule.countOn(link) : 0))
+  }
+
   /** When the interface may send its next gratuitous packet. */
-  #freeAt({ schedule, limit, repetitions, retry }: Port<K>, isTakingOver: boolean): number {
-    const allowedAt = this.#options.limitsGratuitous ? limit.freeAt(isTakingOver ? SPARE : 0) : -Infinity
+  #freeAt(port: Port<K>, isTakingOver: boolean): number {
+    const { schedule, repetitions, retry } = port
+    const allowedAt = this.#allowedAt(port, isTakingOver)
     if (retry !== undefined) return Math.max(allowedAt, retry.atMs)
     return schedule.hasFirstAnnouncement ? allowedAt : Math.max(allowedAt, repetitions.freeAt())
   }
@@ -138,9 +171,13 @@ export class Outbox<K> {
     return Math.max(0, allowedAt, this.#freeAt(port, isTakingOver))
   }
 
-  #takeLate(link: number, port: Port<K>, nowMs: number, isTakingOver: boolean): Due<K> | undefined {
+  #takeLate(port: Port<K>, nowMs: number, isTakingOver: boolean): Due<K> | undefined {
     if (port.late.isEmpty || this.#lateFreeAt(port, isTakingOver) > nowMs) return undefined
-    const due = port.late.take(nowMs, key => port.schedule.isPastRounds(link, key, nowMs))
+    const due = port.late.take(
+      nowMs,
+      key => port.schedule.isPastRounds(port.link, key, nowMs),
+      port.inspection?.applies,
+    )
     if (due !== undefined) port.repetitions.count(nowMs)
     return due
   }
@@ -148,11 +185,13 @@ export class Outbox<K> {
   #port(link: number): Port<K> {
     const known = this.#ports.get(link)
     if (known !== undefined) return known
-    const { frames, refreshMs, framesPerSecond, random } = this.#options
+    const { frames, refreshMs, framesPerSecond, limitsGratuitous, addresses, random } = this.#options
     const port = {
+      link,
       schedule: new GratuitousSchedule<K>(refreshMs, random, frames),
       late: new LateRepetitions<K>(link, frames),
       limit: new FrameLimit(framesPerSecond),
+      inspection: limitsGratuitous ? undefined : new InspectionLimit(addresses),
       repetitions: new FrameLimit(REPETITIONS.frames, REPETITIONS.windowMs),
     }
     this.#ports.set(link, port)
@@ -161,11 +200,11 @@ export class Outbox<K> {
 }
 
 function takeFrom<K>(port: Port<K>, nowMs: number): Due<K> | undefined {
-  const { schedule, repetitions, retry } = port
+  const { schedule, inspection, repetitions, retry } = port
   port.retry = undefined
   if (retry !== undefined) return retry.due
   const isRepetition = !schedule.hasFirstAnnouncement
-  const due = schedule.take(nowMs)
+  const due = schedule.take(nowMs, inspection?.applies)
   if (due !== undefined && isRepetition) repetitions.count(nowMs)
   return due
 }

@@ -95,7 +95,7 @@ test('with --no-fail-back, a speaker that has missed its own record takes its ad
   trial.fault('watches-lag', ['node2'])
   await trial.during(10_000, 'reboot', ['node1'])
   await trial.within(10_000, () => trial.owners.includes(''))
-  await trial.expectOwners(3000, 'node2')
+  await trial.expectOwners(4000, 'node2') // three requests for each of eight addresses wait for the limit of frames
 })
 
 test('with --no-fail-back, speakers that reach the API server keep their watches when a node returns', async () => {

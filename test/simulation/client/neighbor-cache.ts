@@ -19,7 +19,7 @@ export class NeighborCache {
     this.#world = world
     this.#host = new NeighborHost('client', world.segment, addresses)
     world.segment.attach('client', frame => {
-      const reply = this.#host.read(frame)
+      const reply = this.#host.read(frame) ?? this.#host.readGratuitousArp(frame)
       // Of two replies to one request, the first counts.
       if (reply !== undefined && (isToAll(frame) || this.#isExpired(reply.address)))
         this.#entries.set(reply.address, { mac: reply.mac, expiresMs: world.now + ENTRY_MS })

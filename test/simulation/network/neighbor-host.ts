@@ -1,7 +1,12 @@
 /** ARP and NDP as the kernel of a machine speaks them. */
-import { type Family, type Mac, macBytes, parseAddress } from '../../../src/core/ip/index.ts'
-import { ArpProtocol } from '../../../src/protocols/arp/index.ts'
-import type { AnnouncedOn, InterfaceIdentity, NeighborProtocol } from '../../../src/protocols/ethernet/index.ts'
+import { type Family, type Mac, macBytes, macFromBytes, parseAddress } from '../../../src/core/ip/index.ts'
+import { ArpProtocol, SENDER_MAC } from '../../../src/protocols/arp/index.ts'
+import {
+  type AnnouncedOn,
+  HEADER_LENGTH,
+  type InterfaceIdentity,
+  type NeighborProtocol,
+} from '../../../src/protocols/ethernet/index.ts'
 import { NdpProtocol } from '../../../src/protocols/ndp/index.ts'
 import { type Key, keyOf } from '../../../src/protocols/node-responder/index.ts'
 import { interfaceOf } from './plan.ts'
@@ -48,5 +53,13 @@ export class NeighborHost {
     const reply = this.#protocols[family].readReply(bytes, bytes.length)
     const address = reply && this.#table.get(reply.target)?.text
     return address === undefined ? undefined : { address, mac: reply!.mac }
+  }
+
+  /** What gratuitous ARP says about one of the addresses, also as a request (RFC 5227 section 3). */
+  readGratuitousArp({ family, bytes }: Frame): { address: string; mac: Mac } | undefined {
+    if (family !== 'ipv4') return undefined
+    const sender = this.#protocols.ipv4.claimed(bytes, bytes.length, this.#table)
+    if (sender === undefined) return undefined
+    return { address: this.#table.get(sender)!.text, mac: macFromBytes(bytes, HEADER_LENGTH + SENDER_MAC) }
   }
 }
