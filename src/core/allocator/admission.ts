@@ -1,5 +1,5 @@
 /** Which pools serve which Services. */
-import type { Pool, ServiceAllocation } from '../config/index.ts'
+import type { Pool } from '../config/index.ts'
 import { formatSelector, type LabelSelector, selects } from '../kubernetes/labels.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
@@ -7,22 +7,19 @@ import { shortList } from '../text/words.ts'
 import { poolReason } from './refusal.ts'
 
 /** An open pool admits every Service. */
-export function admits({ allocation }: Pool, service: Service): boolean {
-  return (
-    allocation === undefined ||
-    (admitsNamespace(allocation, service) && selects(allocation.serviceSelectors, service.labels))
-  )
+export function admits(pool: Pool, service: Service): boolean {
+  return admitsNamespace(pool, service.namespace) && selects(pool.allocation?.serviceSelectors, service.labels)
 }
 
-function admitsNamespace({ namespaces }: ServiceAllocation, { namespace }: Service): boolean {
-  return namespaces === undefined || namespaces.has(namespace)
+export function admitsNamespace({ allocation }: Pool, namespace: string): boolean {
+  return allocation?.namespaces?.has(namespace) ?? true
 }
 
 /** Why the pool does not admit the Service; undefined if it does. */
 export function admissionRefusal(pool: Pool, service: Service): Reason | undefined {
   const { allocation } = pool
   if (allocation === undefined || admits(pool, service)) return undefined
-  if (!admitsNamespace(allocation, service)) {
+  if (!admitsNamespace(pool, service.namespace)) {
     const served = shortList([...allocation.namespaces!].sort())
     const others = served === '' ? 'nor any other' : `only ${served}`
     const message = `does not serve namespace "${service.namespace}", ${others}`

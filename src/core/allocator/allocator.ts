@@ -119,8 +119,9 @@ export class Allocator {
     const place = this.#table.find(address)
     if (place === undefined) return []
     const space = place.state.spaces[place.family]
-    if (!space.isOfNodes && !space.isUsedByCluster(place.rank)) return []
-    return place.state.clusterUse.filter(({ range }) => rangeContains(range, address))
+    const { clusterUse, ofOtherTenants } = place.state
+    const candidates = space.isOfNodes || space.isUsedByCluster(place.rank) ? clusterUse : ofOtherTenants
+    return candidates.filter(({ range }) => rangeContains(range, address))
   }
 
   usage(pool: string): PoolUsage | undefined {

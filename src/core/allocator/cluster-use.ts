@@ -4,9 +4,11 @@
  */
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range, type ReservedAs } from '../ip/index.ts'
+import { refOf } from '../kubernetes/object.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
+import { admitsNamespace } from './admission.ts'
 import { isBuggy, rangeCapacity } from './capacity.ts'
 import { portNames } from './share.ts'
 import { FOREIGN_SERVICE, isForeign } from './tenants.ts'
@@ -76,6 +78,14 @@ export function clusterUseOf(pools: readonly Pool[], used: readonly UsedRange[])
     }
   }
   return found
+}
+
+/**
+ * Whether the range is an external IP from a namespace that the pool does not serve. Automatic choice does not skip
+ * it, or else anybody who may create a Service could empty the pool.
+ */
+export function isOfOtherTenant({ external }: UsedRange, pool: Pool): boolean {
+  return external !== undefined && !admitsNamespace(pool, refOf(external.key).namespace!)
 }
 
 /**

@@ -5,6 +5,7 @@ export {
   clusterUseOf,
   clusterUseProblems,
   hasOnlyNodeAddresses,
+  isOfOtherTenant,
   reservedStatement,
   type UsedRange,
 } from './cluster-use.ts'

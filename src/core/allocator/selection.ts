@@ -5,6 +5,7 @@ import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
+import { isOfOtherTenant } from './cluster-use.ts'
 import { unknownPrefix } from './host-parts.ts'
 import { firstUnshared, firstUsable } from './leases.ts'
 import { quotaReason } from './limits.ts'
@@ -230,7 +231,7 @@ function lack({ pool, spaces, clusterUse }: PoolState, holding: Holding, familie
   const sum = (count: (space: Space) => bigint) => families.reduce((all, family) => all + count(spaces[family]), 0n)
   const [back, used] = [sum(space => space.heldBack), sum(space => space.usedByCluster)]
   const kept = back === 0n ? '' : `, ${back} reserved or in quarantine`
-  const [first] = clusterUse.filter(({ range }) => families.includes(range.family))
+  const [first] = clusterUse.filter(part => families.includes(part.range.family) && !isOfOtherTenant(part, pool))
   const lost = used === 0n || first === undefined ? '' : `, ${used} used by the cluster itself, as by ${first.by}`
   return poolReason(pool, 'poolFull', `exhausted (${counts.join(' and ')} addresses in use${kept}${lost})`)
 }

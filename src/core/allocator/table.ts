@@ -1,6 +1,6 @@
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import { hasOnlyNodeAddresses, type UsedPart } from './cluster-use.ts'
+import { hasOnlyNodeAddresses, isOfOtherTenant, type UsedPart } from './cluster-use.ts'
 import type { KnownLeases } from './known-leases.ts'
 import type { RejoinWaits } from './rejoin-waits.ts'
 import { Space } from './space.ts'
@@ -10,6 +10,8 @@ export class PoolState {
   readonly pool: Pool
   /** The parts of the pool that the cluster itself uses. */
   readonly clusterUse: readonly UsedPart[]
+  /** Those of them that automatic choice does not skip, because they are external IPs of other tenants. */
+  readonly ofOtherTenants: readonly UsedPart[]
   readonly spaces: Readonly<Record<Family, Space>>
   /** The DHCP leases of all pools. */
   readonly leases: KnownLeases
@@ -25,9 +27,11 @@ export class PoolState {
     this.rejoinWaits = rejoinWaits
     this.pool = pool
     this.clusterUse = clusterUse
+    this.ofOtherTenants = clusterUse.filter(used => isOfOtherTenant(used, pool))
+    const own = clusterUse.filter(used => !isOfOtherTenant(used, pool))
     const space = (family: Family) => {
       const isOfNodes = hasOnlyNodeAddresses(pool, family, clusterUse)
-      const skipped = clusterUse.flatMap(({ range, isOfNode }) => (isOfNodes && isOfNode ? [] : range))
+      const skipped = own.flatMap(({ range, isOfNode }) => (isOfNodes && isOfNode ? [] : range))
       return new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, skipped, pool, isOfNodes)
     }
     this.spaces = { ipv4: space('ipv4'), ipv6: space('ipv6') }

@@ -3,6 +3,7 @@ import type { Finding, Pool } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
 import { annotationOf, type Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
+import { admitsNamespace } from './admission.ts'
 
 type PoolAt = (address: Address) => Pool | undefined
 
@@ -64,7 +65,10 @@ export function unannouncedExternalIPs(service: Service, poolAt: PoolAt): Findin
   return externalIPsOf(service).flatMap(address => {
     const pool = poolAt(address)
     if (pool === undefined) return []
-    const effect = 'MetalLB does not announce external IPs, and assigns this one only on request'
+    const assignment = admitsNamespace(pool, service.namespace)
+      ? 'assigns this one only on request'
+      : 'may assign this one to a Service of another namespace'
+    const effect = `MetalLB does not announce external IPs, and ${assignment}`
     return {
       path: 'spec.externalIPs',
       message: `${formatAddress(address)} is in pool ${pool.name}: ${effect}`,

@@ -4,6 +4,7 @@ import {
   clusterUseOf,
   hasOnlyNodeAddresses,
   isBuggy,
+  isOfOtherTenant,
   requestedAddresses,
   TO_ANNOUNCE,
   type UsedRange,
@@ -57,9 +58,7 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     return { state: 'unknown', summary: 'belongs to no Service; you may not list the pools' }
   const used = addressesInUse(cluster)
   const users = used.filter(({ range }) => rangeContains(range, address))
-  const isAssigned =
-    place?.pool !== undefined && users.every(({ isOfNode }) => isOfNode) && isNodePool(place.pool, address, used)
-  if (users.length > 0) return usedByCluster(users, place?.name, isAssigned)
+  if (users.length > 0) return usedByCluster(users, place?.name, assignmentRule(place?.pool, address, users, used))
   const notes = areUnread(cluster, 'nodes') ? ['not known: whether a node has it; you may not list the nodes'] : []
   const protocol = address.family === 'ipv4' ? 'arp' : 'ndp'
   const fix = `metallbctl probe ${protocol} ${formatAddress(address)} shows who answers for it`
@@ -91,17 +90,27 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
   return { state: 'free', summary: `is free, in pool ${name}`, notes }
 }
 
-function isNodePool(pool: Pool, { family }: Address, used: readonly UsedRange[]): boolean {
-  return hasOnlyNodeAddresses(pool, family, clusterUseOf([pool], used).get(pool) ?? [])
+/** Whether the pool assigns the address in spite of its `users`. `used` are all addresses that the cluster uses. */
+function assignmentRule(
+  pool: Pool | undefined,
+  { family }: Address,
+  users: readonly UsedRange[],
+  used: readonly UsedRange[],
+): string {
+  const onRequest = 'a Service gets it only on request'
+  if (pool === undefined) return onRequest
+  const counted = users.filter(user => !isOfOtherTenant(user, pool))
+  if (counted.length === 0) return 'a Service may get it, because the pool does not serve that namespace'
+  const isNodePool = hasOnlyNodeAddresses(pool, family, clusterUseOf([pool], used).get(pool) ?? [])
+  return isNodePool && counted.every(({ isOfNode }) => isOfNode)
+    ? 'a Service may get it, because the pool has only addresses of nodes'
+    : onRequest
 }
 
-function usedByCluster(users: readonly UsedRange[], pool: string | undefined, isAssigned: boolean): Answer {
+function usedByCluster(users: readonly UsedRange[], pool: string | undefined, rule: string): Answer {
   const names = shortList(
     users.map(({ by, external }) => (external ? `spec.externalIPs of Service ${external.key}` : by)),
   )
-  const rule = isAssigned
-    ? 'a Service may get it, because the pool has only addresses of nodes'
-    : 'a Service gets it only on request'
   const notes = pool === undefined ? [] : [`it is in pool ${pool}: ${rule}`]
   if (users.some(({ external }) => external === undefined))
     return { state: 'cluster', summary: `is used by the cluster itself: ${names}`, notes }

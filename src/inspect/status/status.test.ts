@@ -362,6 +362,18 @@ test('an external IP in a pool is said not to be announced, with the way to requ
   assert.match(use.fix ?? '', /metallb.io\/loadBalancerIPs/)
 })
 
+test('an external IP of a namespace that the pool does not admit is said to be assigned all the same', () => {
+  const team = {
+    ...pool('team', []),
+    spec: { addresses: ['198.51.100.0/30'], serviceAllocation: { namespaces: ['team'] } },
+  }
+  const gateway = service('gateway', undefined, { externalIPs: ['198.51.100.1'] })
+  const use = lookUpAddress(clusterOf([...WORKING, team, gateway], namespace), parseAddress('198.51.100.1')!)
+  assert.deepEqual(use.notes, [
+    'it is in pool team: a Service may get it, because the pool does not serve that namespace',
+  ])
+})
+
 test('a Service that requests 0.0.0.0 is not told to add it to a pool', () => {
   const cluster = clusterOf([...WORKING, service('dhcp', undefined, { loadBalancerIP: '0.0.0.0' })], namespace)
   const [problem] = statusOf({ cluster }, { hash: sha256 }).problems

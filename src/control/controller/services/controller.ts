@@ -12,6 +12,7 @@ import {
 } from '../../../core/allocator/index.ts'
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Pool } from '../../../core/config/index.ts'
+import type { Address } from '../../../core/ip/index.ts'
 import { isSameVersion, objectKey, refOf } from '../../../core/kubernetes/object.ts'
 import { isOlder } from '../../../core/kubernetes/resource-version.ts'
 import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/kubernetes/service.ts'
@@ -355,7 +356,10 @@ export class ServiceController implements Task, UsageSource {
   /** Whether the next Service could get one of this one's `spec.externalIPs`, which must then be noted at once. */
   #claimsPoolAddress(service: ServiceResource): boolean {
     const { allocator } = this
-    return externalAddresses(service).some(one => allocator.covers(one) && allocator.clusterUsersOf(one).length === 0)
+    const key = objectKey(service.metadata)
+    const isNoted = (address: Address) =>
+      allocator.clusterUsersOf(address).some(({ external }) => external?.key === key)
+    return externalAddresses(service).some(address => allocator.covers(address) && !isNoted(address))
   }
 
   async #handle(key: string): Promise<'done' | 'retry'> {

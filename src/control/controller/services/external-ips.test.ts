@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ServiceResource, services } from '../../../api/index.ts'
-import { poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
+import { pin, poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 import { externalAddresses } from '../../shared/cluster-use/index.ts'
 
 const lan = poolOf('lan', ['10.0.0.0-10.0.0.2'])
@@ -39,6 +39,17 @@ test('a Service keeps its address when another lists it, and is warned as soon a
   await aSecondLater(setup)
   setup.expectEvents('A', 'Warning AddressInUse 10.0.0.0 is also in the spec.externalIPs of Service d/dns')
   setup.expectAddresses({ A: '10.0.0.0' })
+})
+
+test('a pool skips only the external IPs of namespaces that it admits, and the owner is warned of others', async () => {
+  const setup = await ServiceSetup.of([poolOf('team', ['10.0.0.0-10.0.0.2'], pin({ ns: ['d'] }))])
+  const spec = { externalIPs: ['10.0.0.0', '10.0.0.1', '10.0.0.2'], ports: [{ port: 80 }] }
+  setup.kube.put(services, { metadata: { namespace: 'other', name: 'all' }, spec })
+  putExternal(setup, 'dns', '10.0.0.0', 53)
+  for (const name of ['A', 'B']) await setup.put(name)
+  setup.expectAddresses({ A: '10.0.0.1', B: '10.0.0.2' })
+  assert.match(setup.eventsOf('A').join(), /AddressInUse 10.0.0.1 is also in .* a Service in another namespace/)
+  assert.match(setup.eventsOf('other/all')[0]!, /in pool team: MetalLB does not announce external IPs, and may assign/)
 })
 
 test('a later pool skips an external IP too', async () => {
