@@ -2,8 +2,8 @@
 
 export const STATUS_CONTESTED = 'StatusContested'
 
-export const CONFLICT_REMEDY =
-  'turn it off (k3s: --disable=servicelb), or give the service a loadBalancerClass that only MetalLB serves'
+/** A loadBalancerClass is no remedy for all: k3s empties the status of a Service that has one. */
+export const CONFLICT_REMEDY = 'turn it off (k3s: --disable=servicelb)'
 
 export function conflictText(manager: string | undefined): string {
   const who = manager === undefined ? 'another controller' : `another controller (${manager})`

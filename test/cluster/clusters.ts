@@ -98,7 +98,12 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'firewalls', nodes: 2, proxy: 'nftables', scenarios: ['firewalls'] },
   { name: 'planes', nodes: 3, proxy: 'nftables', scenarios: ['data-planes'] },
   { name: 'dhcp', nodes: 2, proxy: 'nftables', scenarios: ['dhcp'] },
-  { name: 'addresses', nodes: 1, proxy: 'nftables', scenarios: ['last-address', 'undone-mistakes', 'restored-etcd'] },
+  {
+    name: 'addresses',
+    nodes: 1,
+    proxy: 'nftables',
+    scenarios: ['last-address', 'undone-mistakes', 'other-writer', 'restored-etcd'],
+  },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'] },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'] },
   { name: 'values', nodes: 1, proxy: 'nftables', scenarios: ['helm-configuration', 'install-status'] },

@@ -118,22 +118,28 @@ function* checkPlacement({ nodes, values: { controller, speaker, highAvailabilit
 }
 
 function* checkOtherLoadBalancer({ nodes, pods, services, pools, addressPools, values }: Facts): Iterable<Finding> {
+  const podNamed = (prefix: string) => pods.find(({ metadata }) => metadata.name.startsWith(prefix))
+  const serviceLb = podNamed('svclb-') ?? nodes.filter(isReady).find(runsServiceLb)
+  if (serviceLb) {
+    // With a class, k3s assigns nothing, but still empties the status whenever the endpoints change.
+    const message =
+      `k3s runs its own load balancer (${serviceLb.metadata.name}), which overwrites the addresses of Services: ` +
+      'start every server with --disable=servicelb'
+    yield values.loadBalancerClass ? warning(message) : failure('other-load-balancer', message)
+    return
+  }
   if (values.loadBalancerClass) return
-  const remedy =
-    'turn it off (k3s: --disable=servicelb), or set loadBalancerClass ' +
-    `(${seeDocs('docs/guide/pools.md#beside-another-load-balancer')})`
-  const pod = pods.find(({ metadata }) => /^(svclb|kube-vip-cloud-provider)-/.test(metadata.name))
+  const guide = seeDocs('docs/guide/pools.md#beside-another-load-balancer')
+  const remedy = `turn it off, or set loadBalancerClass (${guide})`
+  const pod = podNamed('kube-vip-cloud-provider-')
   const service = services.find(
     one =>
       handlesClass(one.spec ?? {}, '') &&
       one.status?.loadBalancer?.ingress?.length &&
       !hasAddressOfMetallb(one, [...pools, ...addressPools], ''),
   )
-  const server = nodes.filter(isReady).find(runsServiceLb)
   if (pod)
     yield failure('other-load-balancer', `another load balancer runs (Pod ${objectKey(pod.metadata)}): ${remedy}`)
-  else if (server)
-    yield failure('other-load-balancer', `k3s runs its own load balancer on ${server.metadata.name}: ${remedy}`)
   else if (service)
     yield warning(
       `Service ${objectKey(service.metadata)} has an address of another load balancer, and may lose it. ` +

@@ -68,6 +68,7 @@ const served = (annotations = {}) => [
   { metadata: { name: 'web', annotations }, status: { loadBalancer: { ingress: [{ ip: '192.168.1.9' }] } } },
 ]
 const SERVICE_LB = [{ metadata: { name: 'svclb-traefik-1' } }]
+const KUBE_VIP = [{ metadata: { name: 'kube-vip-cloud-provider-1' } }]
 const EXCLUDED = nodesWith({ labels: { [EXCLUDE_LABEL]: '' } })
 const TALOS = nodesWith({ info: { osImage: 'Talos (v1.11.0)' } })
 const k3s = (args: string) => nodesWith({ annotations: { 'k3s.io/node-args': JSON.stringify(args.split(' ')) } })
@@ -84,11 +85,13 @@ const ROUTER = peer('router', { myASN: 64512, peerASN: 64513, peerAddress: '192.
 
 const CASES: Record<string, [Partial<Facts> & { registry?: string }, RegExp]> = {
   'a healthy cluster': [{}, NOTHING],
-  "k3s' load balancer": [{ pods: SERVICE_LB }, /^error: another load balancer/],
+  "k3s' load balancer": [{ pods: SERVICE_LB }, /^error: k3s runs .*: start every server with --disable=servicelb$/],
+  'that of kube-vip': [{ pods: KUBE_VIP }, /^error: another load balancer .* set loadBalancerClass/],
   'that one without a Pod': [{ nodes: k3s('server --disable traefik') }, /^error: k3s runs its own load balancer/],
   'k3s without it': [{ nodes: k3s('server --disable traefik,servicelb --disable coredns') }, NOTHING],
   'agents of k3s': [{ nodes: k3s('agent') }, NOTHING],
-  'a class beside it': [{ pods: SERVICE_LB, values: { loadBalancerClass: 'lb' } }, NOTHING],
+  'a class beside that of k3s': [{ pods: SERVICE_LB, values: { loadBalancerClass: 'lb' } }, /^warning: k3s runs/],
+  'a class beside that of kube-vip': [{ pods: KUBE_VIP, values: { loadBalancerClass: 'lb' } }, NOTHING],
   'an address of another load balancer': [{ services: served() }, /^warning: Service .*web has an address/],
   'an address of MetalLB': [{ services: served({ 'metallb.io/ip-allocated-from-pool': 'lan' }) }, NOTHING],
   'an address of a release that records no pool': [

@@ -976,9 +976,9 @@ const lifecycle: Example[] = [
     p24,
     async setup => {
       const status = [{ ip: '10.0.0.0', ipMode: 'Proxy' }]
-      for (let round = 0; round < 8; round++) await setup.put('A', { status })
+      for (let round = 0; round < 25; round++) await setup.put('A', { status })
       assert.deepEqual(setup.resource('A').status?.loadBalancer?.ingress, status)
-      assert.match(setup.eventsOf('A').at(-1)!, /^Warning StatusContested/)
+      assert.match(setup.eventsOf('A').join(), /Warning StatusContested/)
     },
   ],
   [

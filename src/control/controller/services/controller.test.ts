@@ -273,10 +273,10 @@ test('another controller that keeps changing the status causes no endless writes
     if (kind === 'updated' && object.status?.loadBalancer?.ingress?.length) setup.write('A', { status: [] })
   })
   await setup.put('A')
-  assert.equal(setup.writes, 4)
+  assert.equal(setup.writes, 21)
   await setup.clock.advanceAsync(3_600_000, 10_000)
   await setup.settle()
-  assert.ok(setup.writes > 10 && setup.writes < 20, `${setup.writes} in an hour`)
+  assert.ok(setup.writes > 40 && setup.writes < 100, `${setup.writes} in an hour`)
 })
 
 test('after the start, the oldest pending Service is first, also among those that lost their address', async () => {

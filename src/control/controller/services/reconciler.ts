@@ -7,7 +7,6 @@ import {
   reconcileService,
   shows,
 } from '../../../core/allocator/index.ts'
-import { formatAddress } from '../../../core/ip/index.ts'
 import { objectKey, refOf } from '../../../core/kubernetes/object.ts'
 import { handlesClass, POOL_ANNOTATION, type Service, withoutRecords } from '../../../core/kubernetes/service.ts'
 import { recordOf } from '../../../core/kubernetes/service-records.ts'
@@ -108,11 +107,15 @@ export class ServiceReconciler {
       requeue(key, STALE_MS)
       return 'done'
     }
+    this.#rewrites.saw(key, resource)
+    if (this.#rewrites.shouldReportConflict(key)) {
+      await this.#reportConflict(resource)
+      return this.reconcile(key, own) // the Service may have changed meanwhile
+    }
     const waitMs = this.#rewrites.waitMs(key, () => requestOf(resource))
     if (waitMs > 0) {
       options.log.warn({ event: 'rewriteLimited', service: key, waitMs, msg: 'written too often, waiting' })
       requeue(key, waitMs)
-      if (this.#rewrites.shouldReportConflict(key)) await this.#reportConflict(resource)
       return 'done'
     }
     return handlesClass(resource.spec ?? {}, options.lbClass)
@@ -245,10 +248,8 @@ export class ServiceReconciler {
     if ((await writer.write(resource, updated, () => !this.#isOver)) === 'retry') return 'retry'
     this.#records.wrote(resource, updated)
     // Writes of records alone do not count, so that a dispute over an annotation delays no allocation.
-    if (this.#changesAllocation(resource, service, outcome)) {
-      const restored = changesAddresses(service, outcome) ? addresses.map(formatAddress).join() : undefined
-      this.#rewrites.wrote(service.key, requestOf(resource), restored)
-    }
+    if (this.#changesAllocation(resource, service, outcome))
+      this.#rewrites.wrote(service.key, requestOf(resource), updated)
     return 'done'
   }
 

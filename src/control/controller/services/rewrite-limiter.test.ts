@@ -23,7 +23,7 @@ test('one event reports the conflict, writes become rare, and the address stays 
   const before = setup.writes
   await setup.clock.advanceAsync(3_600_000, 10_000)
   await setup.settle()
-  assert.ok(setup.writes - before < 20, `${setup.writes - before} writes in an hour`)
+  assert.ok(setup.writes - before < 100, `${setup.writes - before} writes in an hour`)
   const events = setup.eventsOf('A').filter(event => event.startsWith('Warning StatusContested another controller'))
   assert.equal(events.length, 1)
   end()
@@ -39,6 +39,40 @@ test('a conflict that outlasts its event is reported again', async () => {
   await setup.clock.advanceAsync(4_000_000, 10_000)
   await setup.settle()
   assert.equal(setup.eventsOf('A').filter(event => event.includes('StatusContested')).length, 2)
+})
+
+/** k3s writes the status whenever the endpoints change: without addresses for a Service with a class. */
+for (const status of [[], [{ ip: '192.0.2.11' }]])
+  for (const [changes, apartMs] of [
+    [6, 0],
+    [6, 300],
+    [6, 5000],
+    [100, 1500],
+  ] as const)
+    test(`${changes} writes of ${status.length} addresses, ${apartMs} ms apart, are each undone at once`, async () => {
+      const setup = await ServiceSetup.of([lan])
+      await setup.put('A')
+      for (let rollout = 0; rollout < 5; rollout++) {
+        for (let change = 0; change < changes; change++) {
+          await setup.put('A', { status })
+          setup.expectAddresses({ A: '10.0.0.0' })
+          await setup.clock.advanceAsync(apartMs)
+        }
+        await setup.clock.advanceAsync(2000)
+      }
+      assert.equal(setup.eventsOf('A').filter(event => event.includes('StatusContested')).length, 1)
+    })
+
+test('after ten seconds of changes without a break, the address is back within a second', async () => {
+  const setup = await ServiceSetup.of([lan])
+  await setup.put('A')
+  for (let change = 0; change < 100; change++) {
+    await setup.clock.advanceAsync(100)
+    await setup.put('A', { status: [] })
+  }
+  await setup.clock.advanceAsync(1000)
+  await setup.settle()
+  setup.expectAddresses({ A: '10.0.0.0' })
 })
 
 test('a new request of the user is handled without a delay', async () => {

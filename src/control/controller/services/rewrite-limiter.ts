@@ -1,30 +1,52 @@
+import type { ServiceResource } from '../../../api/index.ts'
 import type { Clock } from '../../../ports/index.ts'
 
-/** How often in a row the same status is written again without a delay. */
-const AT_ONCE = 3
-/** The delay after that, which doubles each time. */
-const PAUSE_MS = { first: 10_000, longest: 300_000 } as const
+/** A write that is undone within this time counts as answered by the other controller. */
+const ANSWER_MS = 1000
+/**
+ * So many answers in a row are a fight. Fewer may be chance: k3s writes the status at each change of the endpoints,
+ * which come in bursts during a rollout.
+ */
+const FIGHT_ANSWERS = 20
+/** The pause in a fight is a share of the time that it has lasted, so it is short after a burst that was no fight. */
+const PAUSE = { share: 0.1, minMs: 500, maxMs: 300_000 } as const
+/** A conflict is reported when the same addresses were undone so often, however slowly. */
+const REPORTED_UNDOS = 3
 /** If nobody has changed the status for this time, the conflict is over. */
-const CALM_MS = 2 * PAUSE_MS.longest
+const CALM_MS = 2 * PAUSE.maxMs
 /** How long the API server keeps an event by default (`--event-ttl`). */
 const EVENT_TTL_MS = 3_600_000
-/** The limit for all writes to one Service. */
+/** The limit for the writes to one Service that do not restore its addresses. */
 const BUDGET = { writes: 10, windowMs: 10_000 } as const
 
-interface Entry {
-  /** When the current window started. */
-  since: number
-  writes: number
-  /** The last addresses written, when, and what the user had requested then. */
-  last: string | undefined
-  at: number
-  request: string
+interface Write {
+  readonly at: number
+  readonly addresses: string
+  /** The fields that users write. */
+  readonly request: string
+  /** When other addresses were first seen in the status. */
+  undoneAt?: number
+}
+
+interface Conflict {
   /** How often the same addresses were written again. */
-  repeats: number
+  readonly restores: number
+  /** How many writes in a row were answered, and when the first of them was made. */
+  readonly answers: number
+  readonly answeredSince: number
   reportedAt: number
 }
 
-/** Limits how often a Service is written, in case another controller keeps changing its status. */
+interface Entry {
+  readonly last: Write
+  readonly conflict: Conflict
+  readonly window: { readonly since: number; readonly writes: number }
+}
+
+/**
+ * Limits how often a Service is written. The Service has no address while a write waits, so this backs off only from a
+ * controller that answers every write with its own.
+ */
 export class RewriteLimiter {
   readonly #clock: Clock
   readonly #entries = new Map<string, Entry>()
@@ -33,21 +55,24 @@ export class RewriteLimiter {
     this.#clock = clock
   }
 
-  /** To be called after a write. `addresses`: those that the status lacked. `request`: the fields that users write. */
-  wrote(key: string, request: string, addresses: string | undefined): void {
+  /** To be called after a write. `request`: the fields that users write. */
+  wrote(key: string, request: string, written: ServiceResource): void {
     const at = this.#clock.monotonic()
+    const last = { at, addresses: addressesIn(written), request }
     const before = this.#entries.get(key)
-    const calm = before === undefined || at - before.at >= CALM_MS
-    const inWindow = before !== undefined && at - before.since < BUDGET.windowMs
+    const isRestore = before?.last.undoneAt !== undefined && before.last.addresses === last.addresses
+    const window = before !== undefined && at - before.window.since < BUDGET.windowMs ? before.window : undefined
     this.#entries.set(key, {
-      since: inWindow ? before.since : at,
-      writes: inWindow ? before.writes + 1 : 1,
-      last: addresses ?? before?.last,
-      at,
-      request,
-      repeats: calm ? 0 : repeatsAfter(before, addresses),
-      reportedAt: calm ? -Infinity : before.reportedAt,
+      last,
+      conflict: conflictAfter(before, at, isRestore),
+      window: { since: window?.since ?? at, writes: (window?.writes ?? 0) + (isRestore ? 0 : 1) },
     })
+  }
+
+  /** To be called with each version of the Service that follows a write. */
+  saw(key: string, resource: ServiceResource): void {
+    const last = this.#entries.get(key)?.last
+    if (last !== undefined && last.addresses !== addressesIn(resource)) last.undoneAt ??= this.#clock.monotonic()
   }
 
   /**
@@ -57,19 +82,24 @@ export class RewriteLimiter {
   waitMs(key: string, request: () => string): number {
     const entry = this.#entries.get(key)
     if (entry === undefined) return 0
-    const { since, writes, at, repeats } = entry
-    const windowEnd = writes < BUDGET.writes ? 0 : since + BUDGET.windowMs
-    const pauseMs = Math.min(PAUSE_MS.longest, PAUSE_MS.first * 2 ** (repeats - AT_ONCE))
-    const pauseEnd = repeats < AT_ONCE || request() !== entry.request ? 0 : at + pauseMs
-    return Math.max(0, Math.max(windowEnd, pauseEnd) - this.#clock.monotonic())
+    const { last, conflict, window } = entry
+    const windowEnd = window.writes < BUDGET.writes ? 0 : window.since + BUDGET.windowMs
+    const isFight = conflict.answers >= FIGHT_ANSWERS && isAnswered(last) && request() === last.request
+    const pauseEnd = isFight ? last.at + pauseMs(last.at - conflict.answeredSince) : 0
+    return Math.max(0, Math.ceil(Math.max(windowEnd, pauseEnd) - this.#clock.monotonic()))
   }
 
-  /** True for a new conflict, and again whenever the event about it has expired. */
+  /**
+   * True for a new conflict, and again whenever the event about it has expired. The status then has the addresses of
+   * the other controller.
+   */
   shouldReportConflict(key: string): boolean {
     const entry = this.#entries.get(key)
+    if (entry?.last.undoneAt === undefined) return false
+    const { conflict } = entry
     const now = this.#clock.monotonic()
-    if (entry === undefined || entry.repeats < AT_ONCE || now - entry.reportedAt < EVENT_TTL_MS) return false
-    entry.reportedAt = now
+    if (conflict.restores + 1 < REPORTED_UNDOS || now - conflict.reportedAt < EVENT_TTL_MS) return false
+    conflict.reportedAt = now
     return true
   }
 
@@ -78,7 +108,26 @@ export class RewriteLimiter {
   }
 }
 
-function repeatsAfter({ last, repeats }: Entry, addresses: string | undefined): number {
-  if (addresses === undefined) return repeats
-  return addresses === last ? repeats + 1 : 0
+function conflictAfter(before: Entry | undefined, at: number, isRestore: boolean): Conflict {
+  const none = { restores: 0, answers: 0, answeredSince: at, reportedAt: -Infinity }
+  if (before === undefined || at - before.last.at >= CALM_MS) return none
+  const { last, conflict } = before
+  if (!isRestore) return { ...none, reportedAt: conflict.reportedAt }
+  const restored = { ...conflict, restores: conflict.restores + 1 }
+  return isAnswered(last)
+    ? { ...restored, answers: conflict.answers + 1 }
+    : { ...restored, answers: 0, answeredSince: at }
+}
+
+function isAnswered({ at, undoneAt = Infinity }: Write): boolean {
+  return undoneAt - at < ANSWER_MS
+}
+
+function pauseMs(foughtMs: number): number {
+  return Math.min(PAUSE.maxMs, Math.max(PAUSE.minMs, PAUSE.share * foughtMs))
+}
+
+/** `ipMode: Proxy` counts, because the controller resets it. */
+function addressesIn({ status }: ServiceResource): string {
+  return JSON.stringify((status?.loadBalancer?.ingress ?? []).map(({ ip, ipMode }) => [ip, ipMode === 'Proxy']))
 }

@@ -117,12 +117,12 @@ export const ALLOCATION = defineProblems([
           fix: remedyFor(wholeLine(said.at(-1)!)) ?? "read the controller's log, and kubectl describe service",
         })
       const contested = subject.clues?.contested?.[subject.key]
-      if (contested !== undefined) return fail(contested.replace(`: ${CONFLICT_REMEDY}`, ''), { fix: CONFLICT_REMEDY })
+      if (contested !== undefined) return fail(contested.split(`: ${CONFLICT_REMEDY}`)[0]!, { fix: CONFLICT_REMEDY })
       const shown = addressesOf(subject)
       if (shown.length > 0 && shown.every(ip => nodeWith(ip, subject.cluster.snapshot.nodes) !== undefined))
         return fail('another load balancer writes the addresses of nodes into the status', {
           cause: shortList(shown),
-          fix: 'turn it off (k3s: --disable=servicelb), or give MetalLB and the Service a loadBalancerClass',
+          fix: CONFLICT_REMEDY,
         })
       return fail(
         `the Service has no address, although ${allocation.next.map(formatAddress).join(', ')} is free for it`,
