@@ -8,8 +8,8 @@
 //              drain     the speaker gets SIGTERM, and the node fails a second later, as in a node shutdown
 //              sigterm   the speaker is restarted with SIGTERM; no request may fail
 //              freeze    the speaker is suspended for 2 s; no request may fail
-// --balancer   metallb (default), metallb-fast (--fast-failover and SYS_NICE), metallb-removal
-//              (--fast-endpoint-removal), keepalived, keepalived-20ms
+// --balancer   metallb (default), metallb-400ms (--failure-detection-time=400ms), metallb-fast (--fast-failover and
+//              SYS_NICE), metallb-removal (400 ms, and --fast-endpoint-removal), keepalived, keepalived-20ms
 // --nodes      default: 3, and also 10 for `kill`
 // --addresses  default: 1
 // --policy     Local (default), Cluster (default for `sigterm` and `freeze`)

@@ -3,7 +3,14 @@ import { parseArgs } from 'node:util'
 
 const SCENARIOS = ['kill', 'carrier', 'drain', 'sigterm', 'freeze'] as const
 const POLICIES = ['Local', 'Cluster'] as const
-const BALANCERS = ['metallb', 'metallb-fast', 'metallb-removal', 'keepalived', 'keepalived-20ms'] as const
+const BALANCERS = [
+  'metallb',
+  'metallb-400ms',
+  'metallb-fast',
+  'metallb-removal',
+  'keepalived',
+  'keepalived-20ms',
+] as const
 /** The size of the pool. */
 const MAX_ADDRESSES = 4000
 

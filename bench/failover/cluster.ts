@@ -16,6 +16,13 @@ const REMOVAL_RBAC = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fas
 /** A thousand Services take minutes on a busy machine. */
 const SETUP_MS = 900_000
 
+/** The lab has no node agent, so only a flag gives the time of addresses whose connections are kept. */
+const SPEAKER_FLAGS: Readonly<Record<string, string[]>> = {
+  'metallb-400ms': ['--failure-detection-time=400ms'],
+  'metallb-removal': ['--failure-detection-time=400ms'],
+  'metallb-fast': ['--fast-failover'],
+}
+
 export interface Cluster {
   readonly lab: Lab
   readonly balancer: Balancer
@@ -29,7 +36,7 @@ export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promi
     name: 'benchfailover',
     nodes: one.nodes,
     metallb: !isKeepalived(one),
-    speakerFlags: isFast ? ['--fast-failover'] : [],
+    speakerFlags: SPEAKER_FLAGS[one.balancer] ?? [],
     sysNice: isFast,
     controllerFlags: removesEndpoints ? ['--fast-endpoint-removal'] : [],
     manifests: removesEndpoints ? REMOVAL_RBAC : [],

@@ -22,6 +22,9 @@ export function verdictOf(result: Result): Verdict | undefined {
   return verdict?.met && result.runs.some(hasPaused) ? { target: verdict.target, met: undefined } : verdict
 }
 
+/** By default an address waits out a pause, and must still move sooner than with upstream. */
+const UPSTREAM_MS = 5000
+
 const hasPaused = ({ clientPauseMs }: Run): boolean => clientPauseMs > CLIENT_PAUSE_MS
 
 function compare(result: Result): Verdict | undefined {
@@ -31,6 +34,7 @@ function compare(result: Result): Verdict | undefined {
   if (isKeepalived(result) || waitsForKubernetes(result)) return undefined
   const { median, max } = summaryOf(runs.map(({ lastFailureMs }) => lastFailureMs))
   if (policy === 'Cluster') return { target: `< ${REMOVAL_LIMIT_MS}`, met: max < REMOVAL_LIMIT_MS }
+  if (balancer === 'metallb' && scenario === 'kill') return { target: `< ${UPSTREAM_MS}`, met: max < UPSTREAM_MS }
   if (balancer !== 'metallb-fast' || scenario !== 'kill' || nodes < 3)
     return { target: `< ${LIMITS_MS[scenario]}`, met: max < LIMITS_MS[scenario] }
   return {

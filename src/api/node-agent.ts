@@ -1,7 +1,11 @@
-/** The problems of a node agent. It serves them as JSON, and its speaker copies that to its ConfigurationState. */
+/**
+ * What a node agent serves as JSON. Its speaker copies the problems to its ConfigurationState, and tells the other
+ * speakers whether connections are kept.
+ */
 
 /** On the agent's probe port. */
 export const AGENT_PROBLEMS_PATH = '/problems'
+export const AGENT_KEEPING_PATH = '/keeping'
 export const AGENT_PROBLEMS_ANNOTATION = 'metallb.io/node-agent-problems'
 
 export interface AgentProblem {
@@ -23,6 +27,25 @@ export function parseAgentProblems(text = ''): AgentProblem[] | undefined {
       code: shortened(code),
       message: shortened(message),
     }))
+  } catch {
+    return undefined
+  }
+}
+
+export interface AgentKeeping {
+  readonly keepsConnections: boolean
+  readonly message: string
+}
+
+export function agentKeeping(whyNot: string | undefined): AgentKeeping {
+  return { keepsConnections: whyNot === undefined, message: whyNot ?? 'the node agent keeps connections' }
+}
+
+/** Undefined if the text is not such an answer. */
+export function parseAgentKeeping(text: string): AgentKeeping | undefined {
+  try {
+    const { keepsConnections, message } = JSON.parse(text) as AgentKeeping
+    return { keepsConnections: keepsConnections === true, message: message.substring(0, MAX_LENGTH) }
   } catch {
     return undefined
   }

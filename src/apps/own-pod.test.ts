@@ -97,14 +97,6 @@ for (const [name, situation] of Object.entries(PROTECTED))
     assert.equal((await find(situation)).hasPlainMetrics, false)
   })
 
-test("the port of the heartbeats tells our speakers' Pods from upstream's", async () => {
-  const ours = { name: 'speaker', ports: [METRICS_HTTPS, { name: 'heartbeat', containerPort: 7947 }] }
-  assert.equal((await find({ containers: [ours] })).lacksHeartbeatPort, false)
-  assert.equal((await find({ containers: [{ ...ours, ports: [METRICS_HTTPS] }] })).lacksHeartbeatPort, true)
-  assert.equal((await find({ name: '', forbidden: ['pods'] })).lacksHeartbeatPort, true)
-  assert.equal((await find({ source: 'kubeconfig' })).lacksHeartbeatPort, false, 'it does not run in that Pod')
-})
-
 test('a Pod that may not be read is identified by its token', async () => {
   const { name, uid, account } = await find({ name: '', forbidden: ['pods'] })
   assert.deepEqual([name, uid, account], ['own', 'own-uid', 'account'])

@@ -5,7 +5,7 @@
  * releases can read them in no other way. In every other Pod, and outside a Pod, metrics need TLS and a token.
  */
 import { type Access, type ApiServerWait, type OwnPod, podOfToken } from '../adapters/kube/index.ts'
-import { declaresHeartbeats, ipAddressPools, type PodResource, pods } from '../api/index.ts'
+import { ipAddressPools, type PodResource, pods } from '../api/index.ts'
 import { KubeError } from '../ports/index.ts'
 
 export interface OwnPodQuery {
@@ -20,8 +20,6 @@ export interface OwnPodQuery {
 
 export interface FoundPod extends OwnPod {
   readonly hasPlainMetrics: boolean
-  /** The Pod was written for upstream. */
-  readonly lacksHeartbeatPort: boolean
 }
 
 /** What upstream called the ports of its metrics before 0.16. Since then, their names end in `https`, as ours do. */
@@ -35,9 +33,7 @@ export async function findOwnPod(query: OwnPodQuery): Promise<FoundPod> {
     return describe(await contact.retry(kube => kube.get(pods, { namespace, name })), running, port)
   const pod = await readIfPermitted(query, running.name)
   // Since 0.16, every Pod tells the daemon its name, and every Role lets the daemon read that Pod.
-  return pod === undefined
-    ? { ...running, hasPlainMetrics: true, lacksHeartbeatPort: true }
-    : describe(pod, running, port)
+  return pod === undefined ? { ...running, hasPlainMetrics: true } : describe(pod, running, port)
 }
 
 function describe(pod: PodResource, running: OwnPod | undefined, port: number): FoundPod {
@@ -49,7 +45,6 @@ function describe(pod: PodResource, running: OwnPod | undefined, port: number): 
     uid,
     account: pod.spec?.serviceAccountName ?? 'default',
     hasPlainMetrics: runsInIt && declaresPlainMetrics(pod, port),
-    lacksHeartbeatPort: runsInIt && !declaresHeartbeats(pod.spec?.containers ?? []),
   }
 }
 

@@ -1,4 +1,4 @@
-import type { NodeReport } from '../core/announcement/index.ts'
+import type { NodeReport, SilentNode } from '../core/announcement/index.ts'
 import type { Mac } from '../core/ip/index.ts'
 
 /** After a network fault, speakers find each other again within this time, and a reachable API server answers. */
@@ -58,6 +58,8 @@ export interface ElectionInputs extends Members, NodeReports {
    * first check of kube-proxy has passed.
    */
   absentSpeakers?(): ReadonlyMap<string, number>
+  /** The former members that may only be pausing. The end of that doubt causes a NodeUpdate. */
+  silentNodes?(): ReadonlyMap<string, SilentNode>
   /**
    * The number of speakers that this one reaches, if the majority rule is on and they are too few. A change causes a
    * NodeUpdate of this node.
@@ -160,6 +162,8 @@ export interface HealthPublisher {
   report(report: NodeReport): void
   /** The addresses of pools that this node has on its interfaces. They become part of its report. */
   publishAddresses?(addresses: readonly string[]): void
+  /** Whether the node agent keeps connections. That becomes part of the report too. */
+  publishKeeping?(keepsConnections: boolean): void
 }
 
 /** Tells speakers from other hosts on a link. */

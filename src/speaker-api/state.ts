@@ -49,6 +49,7 @@ const speakerView = fields({
         drainCordoned: flag,
         portless: z.optional(z.literal(true)),
         runsKubeProxy: z.optional(z.literal(true)),
+        keepsConnections: z.optional(z.literal(true)),
         outdated: z.optional(flag),
         withoutNdp: z.optional(texts),
         downPeers: z.optional(texts),
@@ -172,8 +173,6 @@ const learned = fields({
     message: text,
   }),
   blockedChecks: z.optional(z.array(blockedCheck)),
-  /** The detection time that the speaker has chosen itself, because its Pod was written for upstream. */
-  chosenDetectionMs: z.optional(count),
 })
 export type Learned = TypeOf<typeof learned>
 

@@ -7,13 +7,14 @@ import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scena
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { cannotReceive, cannotSend } from './one-way.ts'
 import { KINDS, type Scenario } from './scenario.ts'
-import { plainSetup, type Setup, servicePlan } from './setup.ts'
+import { plainSetup, type ServicePlan, type Setup, servicePlan } from './setup.ts'
+import { linkFlap, pause } from './short-faults.ts'
 
-const SERVICES = [
+const SERVICES: ServicePlan[] = [
   servicePlan(0, 'arp', 'Local'),
   servicePlan(1, 'arp', 'Cluster'),
   servicePlan(2, 'ndp', 'Local'),
-  servicePlan(3, 'ndp', 'Cluster'),
+  { ...servicePlan(3, 'ndp', 'Cluster'), loses: 'affinity' },
   servicePlan(4, 'bgp', 'Local'),
   servicePlan(5, 'bgp', 'Cluster'),
 ]
@@ -46,6 +47,8 @@ export const INCIDENTS: readonly Incident[] = [
   slowReunion,
   ownerLosesDirection(cannotSend),
   ownerLosesDirection(cannotReceive),
+  shortOutage(linkFlap),
+  shortOutage(pause),
 ]
 
 export function oneIncident(
@@ -97,6 +100,13 @@ function ownerLosesDirection(loss: typeof cannotSend): Incident {
   return ({ dice, setup, owner, isLong }) => [
     { ...loss(owner, setup.nodes), beginMs: 0, endMs: isLong ? dice.milliseconds(15, 60) : dice.milliseconds(1, 15) },
   ]
+}
+
+function shortOutage(faultsOf: typeof pause): Incident {
+  return ({ dice, setup, owner, isLong }) => {
+    const endMs = isLong ? boundMs('pause') : dice.milliseconds(0.3, boundMs('pause') / 1000)
+    return faultsOf(owner, setup.nodes).map(fault => ({ ...fault, beginMs: 0, endMs }))
+  }
 }
 
 /** The client misses the first announcements of the takeover. */

@@ -2,9 +2,10 @@
 import { type Fault, PORTS } from '../framework/faults/kinds.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { afterCalm, healthyCluster } from './incidents.ts'
-import { allExcept, cannotReceive, cannotSend } from './one-way.ts'
+import { cannotReceive, cannotSend } from './one-way.ts'
 import type { Scenario } from './scenario.ts'
 import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from './setup.ts'
+import { linkFlap, pause } from './short-faults.ts'
 
 /** `node` owns an address, and `others` are the remaining nodes. */
 type Faults = (node: string, others: readonly string[]) => Omit<Fault, 'id'>[]
@@ -26,14 +27,8 @@ const LASTING: Readonly<Record<string, Faults>> = {
 }
 
 const SHORT: Readonly<Record<string, { readonly ms: number; readonly faults: Faults }>> = {
-  pause: {
-    ms: 3000,
-    faults: (node, others) => [
-      { kind: 'node-hangs', on: [node] },
-      { kind: 'partition', on: [node], towards: allExcept(node, others) },
-    ],
-  },
-  'link-flap': { ms: 2000, faults: node => [{ kind: 'link-down', on: [node] }] },
+  pause: { ms: 3000, faults: pause },
+  'link-flap': { ms: 2000, faults: linkFlap },
   'speaker-restart': { ms: 1000, faults: node => [{ kind: 'speaker-killed', on: [node] }] },
   'other-node-reboots': { ms: 5000, faults: (_, others) => [{ kind: 'reboot', on: others.slice(-1) }] },
 }

@@ -17,6 +17,9 @@ export function lastChangeMs(schedule: Scenario['schedule']): number {
   return Math.max(0, ...schedule.flatMap(({ beginMs, endMs }) => [beginMs, endMs]).filter(Number.isFinite))
 }
 
+const KEEPING_STREAM = 0x6b656570
+/** Services take these turns. */
+const LOSSES = [undefined, 'UDP flows', undefined, 'affinity'] as const
 const SHARING_STREAM = 0x5bd1e995
 const DURATION_MS = 70_000
 /** Nodes that are dead from the start have been so for this time when the other faults begin. */
@@ -125,6 +128,7 @@ function setupOf(dice: Dice, seed: number, isLarge: boolean): Setup {
     seed,
     nodes,
     services,
+    keepConnections: new Dice(seed ^ KEEPING_STREAM).chance(0.5),
     without,
     ...timing,
     requireMajority: dice.chance(0.25),
@@ -147,7 +151,10 @@ function setupOf(dice: Dice, seed: number, isLarge: boolean): Setup {
 function servicesOf(dice: Dice, isLarge: boolean): ServicePlan[] {
   const length = isLarge ? dice.pick([100, 300, 300]) : dice.pick([1, 2, 4, 6, 6, 6, 12, 30])
   const kinds = ['arp', 'arp', ...dice.some(['ndp', 'bgp'] as const, isLarge ? 0 : 0.5)] as const
-  return Array.from({ length }, (_, i) => servicePlan(i, dice.pick(kinds), dice.chance(0.3) ? 'Local' : 'Cluster'))
+  return Array.from({ length }, (_, i) => ({
+    ...servicePlan(i, dice.pick(kinds), dice.chance(0.3) ? 'Local' : 'Cluster'),
+    loses: LOSSES[i % LOSSES.length],
+  }))
 }
 
 /** Nodes that are dead for good, and one that has yet to join. */

@@ -77,12 +77,14 @@ export const DEFAULT_OPTIONS = {
   holdDownSeconds: 0,
   noFailBack: false,
   fastEndpointRemoval: false,
+  keepConnections: false,
   namesInterface: false,
 } as const satisfies Partial<Setup>
 
-/** The set for high availability, without the two options of the node agent, which is not simulated. */
+/** The set for high availability, without avoiding dead nodes, which is not simulated. */
 export const HIGH_AVAILABILITY = {
   ...DEFAULT_OPTIONS,
+  keepConnections: true,
   noFailBack: true,
   fastEndpointRemoval: true,
   removeBackendEndpoints: true,

@@ -15,7 +15,7 @@ test('the same seed gives the same history', async () => {
 
 test('a failover that takes 3 s is found, and shrunk to its fault', async () => {
   const scenario: Scenario = {
-    setup: { ...plainSetup(3, 6), namesInterface: true, flags: ['--failure-detection-time=3s'] },
+    setup: { ...plainSetup(3, 6), namesInterface: true, keepConnections: true, flags: ['--failure-detection-time=3s'] },
     schedule: (['node-burst', 'reboot', 'clock-jumps'] as const).map((kind, id) => ({
       id,
       kind,

@@ -1,7 +1,7 @@
 /** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
 import type { ClusterOptions } from '../framework/kubernetes/setup/start.ts'
 import type { EventName } from './events.ts'
-import { FLOW_SERVICES, INGRESS_SERVICES, type Installation, SERVICES, type Service } from './results.ts'
+import { FLOW_SERVICES, INGRESS_SERVICES, SERVICES, type Service } from './results.ts'
 
 export interface ComparedCluster extends ClusterOptions {
   /** The heading of its table. */
@@ -70,6 +70,8 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     proxy: 'nftables',
     services: FLOW_SERVICES,
     events: [
+      'link-flap',
+      'long-link-flap',
       'pause',
       'pauses',
       'long-pause',
@@ -102,7 +104,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     hasFirewall: true,
-    events: ['speaker-stall', 'hang', 'link-loss'],
+    events: ['speaker-stall', 'long-link-flap', 'pause', 'hang', 'link-loss'],
   },
   {
     name: 'only-images',
@@ -120,7 +122,3 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     events: ['rollout-new-clients', 'power-loss-all', 'router-reboot'],
   },
 ]
-
-export function runsInUpstreamsPods(cluster: string, installation: Installation): boolean {
-  return installation === 'default' && COMPARED_CLUSTERS.some(one => one.name === cluster && one.replacesOnlyImages)
-}

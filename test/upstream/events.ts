@@ -86,7 +86,7 @@ export const EVENTS = {
       }),
     maxSeconds: 90, // TCP's back-off has grown to a minute
   },
-  'link-flap': { run: ({ node }) => faults.during('link-down', node.name, () => sleep(2000)) },
+  'link-flap': { countsLosses: true, run: ({ node }) => faults.during('link-down', node.name, () => sleep(2000)) },
   'long-link-flap': {
     countsLosses: true,
     run: ({ node }) => faults.during('link-down', node.name, () => sleep(3500)),
@@ -94,7 +94,7 @@ export const EVENTS = {
   pause: { countsLosses: true, run: ({ node }) => pause(node.name, 3000) },
   'pause-reused-ports': {
     reusesPorts: true,
-    // By then, our addresses have moved.
+    // By then, the addresses of `ha` have moved.
     run: ({ node, reusePorts }) => Promise.all([pause(node.name, 3000), sleep(1500).then(reusePorts)]),
   },
   pauses: { countsLosses: true, run: () => pauseInTurn(3000) },

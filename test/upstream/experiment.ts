@@ -4,6 +4,7 @@ import { type PodResource, pods, services } from '../../src/api/index.ts'
 import { objectKey } from '../../src/core/kubernetes/object.ts'
 import { removeOwner } from '../../src/inspect/maintenance/index.ts'
 import { apply, client, kube } from '../framework/kubernetes/cluster.ts'
+import { untilConnectionsAreKept } from '../framework/kubernetes/installation.ts'
 import { MACHINES, type Machine, onAllMachines } from '../framework/kubernetes/machine.ts'
 import { OwnerWatch } from '../framework/kubernetes/owner-watch.ts'
 import { OpenConnections, usePorts } from '../framework/traffic/connections/index.ts'
@@ -39,6 +40,8 @@ export class Experiment {
   readonly #installations: readonly Installation[]
   readonly #router = new Router()
   #node: Machine = MACHINES.at(-1)!
+  /** The node agents of `ha` can reach each other. */
+  #keepsConnections = false
   #nextPort = FIRST_FREE_PORT
 
   constructor(services: readonly Service[]) {
@@ -46,7 +49,8 @@ export class Experiment {
     this.#installations = [...new Set(services.map(({ installation }) => installation))]
   }
 
-  async start({ replacesOnlyImages = false }): Promise<void> {
+  async start({ replacesOnlyImages = false, hasFirewall = false }): Promise<void> {
+    this.#keepsConnections = !hasFirewall && MACHINES.length > 1
     await this.#router.start()
     await install(this.#installations, replacesOnlyImages)
     await this.#placeServicesOn(this.#node)
@@ -138,6 +142,7 @@ export class Experiment {
   async #prepare(): Promise<void> {
     await onAllMachines(machine => machine.startDaemons()) // a controller manager exits when it loses its Lease
     await this.#awaitPodsAndRoutes()
+    if (this.#keepsConnections) await untilConnectionsAreKept(namespaceOf('ha'))
     const owners = this.#layer2Owners()
     const addresses = [...owners.keys()]
     const watch = await OwnerWatch.start(addresses)

@@ -1,6 +1,6 @@
 /** Holds ours to test/framework/guarantees/bounds.md, however long upstream takes. */
 import { boundMs } from '../framework/guarantees/bounds.ts'
-import { COMPARED_CLUSTERS, runsInUpstreamsPods } from './clusters.ts'
+import { COMPARED_CLUSTERS } from './clusters.ts'
 import type { EventName } from './events.ts'
 import {
   backendPolicyOf,
@@ -33,9 +33,9 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
   'pauses-after-cut': 'served',
   'filtered-pause': 'served',
   'half-deaf-pause': 'served',
-  'frozen-speaker': 'served-crash',
+  'frozen-speaker': 'served-speaker',
   'link-loss': 'served-crash',
-  'speaker-stall': 'served-crash',
+  'speaker-stall': 'served-speaker',
   rollout: 'served-planned',
   'restart-reused-ports': 'served-planned',
   drain: 'served',
@@ -50,7 +50,14 @@ const BOUNDS: Readonly<Record<EventName, string>> = {
 }
 
 /** With `ha`, these bounds apply to every connection to a Service with policy Cluster. BGP would need BFD for that. */
-const AVOIDED: Readonly<Record<string, string>> = { 'served-crash': 'avoided-crash', 'served-hang': 'avoided-hang' }
+const AVOIDED: Readonly<Record<string, string>> = {
+  'served-crash': 'avoided-crash',
+  'served-speaker': 'avoided-crash',
+  'served-hang': 'avoided-hang',
+}
+
+/** An address that waits out a pause gets that time on top of these bounds. */
+const OF_SILENT_NODE = ['served-crash', 'served-partition', 'avoided-crash']
 
 const REUSE_PORTS: readonly EventName[] = ['pause-reused-ports', 'restart-reused-ports']
 
@@ -60,7 +67,6 @@ export function brokenGuarantees(result: EventResult, phase: Phase, ours: Measur
   if (ours.installation === 'upstream' || bound === 'none') return []
   const { nodes, hasFirewall } = COMPARED_CLUSTERS.find(({ name }) => name === result.cluster)!
   if (hasFirewall) return exceeded('served', ours) // the other guarantees need open ports
-  if (runsInUpstreamsPods(result.cluster, ours.installation)) return exceeded('served', ours) // a longer detection time
   if (phase.name === 'return') return [...exceeded('served', ours), ...failsBack(ours)]
   if (bound === 'undisturbed') return exceeded(bound, ours, lengthOf)
   const lost = REUSE_PORTS.includes(result.event as EventName) ? losesConnections(ours) : []
@@ -87,10 +93,12 @@ function exceeded(
   ours: Measurement,
   measure = backendPolicyOf(ours) === 'Local' ? lengthOf : ({ blackoutMs }: Outage) => blackoutMs,
 ): Difference[] {
+  const waitsOutPause = ours.installation !== 'ha' || ours.hasFlows
+  const allowedMs = boundMs(name) + (waitsOutPause && OF_SILENT_NODE.includes(name) ? boundMs('pause-wait') : 0)
   return Object.entries(ours.outages).flatMap(([address, all]): Difference | [] => {
     const ms = Math.max(0, ...all.map(measure))
-    if (ms <= boundMs(name)) return []
-    const text = `new connections to ${address} failed for ${ms / 1000} s, and ${name} allows ${boundMs(name) / 1000} s`
+    if (ms <= allowedMs) return []
+    const text = `new connections to ${address} failed for ${ms / 1000} s, and ${name} allows ${allowedMs / 1000} s`
     return { figure: 'guarantee', text }
   })
 }

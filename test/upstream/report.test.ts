@@ -76,21 +76,9 @@ const flapOf = (upstream: Partial<Measurement>, ours: Partial<Measurement>) => (
   event: 'link-flap',
 })
 
-test('resets by the default failover in a link flap are reported as worse, and tolerated', () => {
-  const result = flapOf(KEPT, RESET)
-  assert.deepEqual(failuresOf(result), [])
-  assert.match(toleratedOf(result).join(), /link-flap .*5 open connections were reset/)
-  assert.match(rowsOf(result)[0]!, /\*\*0 s, reset\*\*/)
-})
-
-test('nothing else is tolerated in a link flap', () => {
-  for (const result of [
-    flapOf(KEPT, { ...RESET, installation: 'ha' }),
-    flapOf({ ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp' }),
-    flapOf(KEPT, { ...RESET, outages: { ipv4: failing(1.5) } }),
-    flapOf(KEPT, HUNG),
-  ])
-    assert.equal(failuresOf(result).length, 1)
+test('nothing is tolerated in a link flap', () => {
+  for (const ours of [RESET, HUNG, { ...RESET, installation: 'ha' } as const])
+    assert.equal(failuresOf(flapOf(KEPT, ours)).length, 1)
 })
 
 test('a session or a Pod that only ours loses fails the test', () => {
@@ -140,10 +128,9 @@ const SESSION = { isIngress: true, lost: { sessions: 1 } }
 
 /** Upstream loses nothing in these cases. */
 const LASTING: [name: string, event: string, ours: Partial<Measurement>, isTolerated: boolean][] = [
-  ['flows that move with their address', 'pause', { ...HA, ...FLOWS }, true],
-  ['affinities that move with their address', 'pause', { lost: { affinities: 4 } }, true],
+  ['flows that move with their address', 'pause', { ...HA, ...FLOWS }, false],
+  ['affinities that move with their address', 'pause', { lost: { affinities: 4 } }, false],
   ['flows through another node', 'pause', { ...HA, ...ELSEWHERE, ...FLOWS }, false],
-  ['flows through a node that pauses later', 'pauses', { ...HA, ...ELSEWHERE, ...FLOWS }, true],
   ["flows to the silent node's Pod", 'long-pause', { ...HA, ...ELSEWHERE, ...FLOWS }, true],
   ['those flows without high availability', 'long-pause', { ...ELSEWHERE, ...FLOWS }, false],
   ["flows to another node's own Pod", 'cut', { ...HA, ...ELSEWHERE, ...FLOWS, policy: 'Local' }, false],
@@ -167,8 +154,12 @@ const behindIngress = (seconds: number) => ({ isIngress: true, outages: { ipv4: 
 const GUARANTEES: [name: string, where: string, ours: Partial<Measurement>, failure?: RegExp][] = [
   ['a failover of 5 s after a hang', 'workers hang', local(5)],
   ['a failover of 7 s after a hang', 'workers hang', local(7), /7 s, and served-hang allows 5 s/],
-  ['a failover of 2 s after a crash', 'three-servers power-loss', local(2), /served-crash allows 1 s/],
-  ['the same where one node remains', 'two-nodes power-loss', local(2)],
+  ['a failover of 2 s with `ha`', 'three-servers power-loss', { ...HA, ...local(2) }, /served-crash allows 1 s/],
+  ['the same where one node remains', 'two-nodes power-loss', { ...HA, ...local(2) }],
+  ['the same with UDP', 'cut-off long-pause', { ...HA, ...local(2), hasFlows: true }],
+  ['a failover of 4 s after a crash', 'three-servers power-loss', local(4)],
+  ['a failover of 5 s after a crash', 'three-servers power-loss', local(5), /served-crash allows 4.6 s/],
+  ['an outage of 2 s with a frozen speaker', 'workers frozen-speaker', local(2), /served-speaker allows 1 s/],
   ['a route that stays for the hold time', 'workers hang', { ...BGP, ...local(9) }],
   ['a route that stays longer', 'workers hang', { ...BGP, ...local(13) }, /served allows 12 s/],
   ['a dead Pod that stays in use', 'workers hang', withCluster(failing(30, 3))],

@@ -78,6 +78,7 @@ export function parseService(resource: ServiceResource): Service {
     selector: spec.selector ?? {},
     loadBalancerIP: spec.loadBalancerIP ?? '',
     ingress: (status.loadBalancer?.ingress ?? []).map(parseIngress),
+    ...(spec.sessionAffinity === 'ClientIP' && { hasAffinity: true }),
     ...(spec.healthCheckNodePort && { healthCheckNodePort: spec.healthCheckNodePort }),
     ...(spec.externalIPs && { externalIPs: spec.externalIPs }),
     ...(joined && { joined }),

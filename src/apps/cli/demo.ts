@@ -2,6 +2,7 @@
 
 import { style, table } from '../../adapters/system/terminal.ts'
 import {
+  DEMO_SPEAKER_FLAGS,
   type Lab,
   LabInUse,
   planLab,
@@ -103,12 +104,13 @@ async function runInLab({ name, nodes, keep, ui }: DemoOptions, signal: AbortSig
     }
   }
   const log = (line: string) => void report(`  ${line}`)
+  const options = { nodes, log, speakerFlags: DEMO_SPEAKER_FLAGS }
   const use = keep || ui ? { work, serve: answerRequest } : { work }
-  if (name !== undefined) return await runLab({ name, nodes, log }, use)
+  if (name !== undefined) return await runLab({ ...options, name }, use)
   for (let count = 1; ; count++) {
     const free = count === 1 ? NAME : `${NAME}-${count}`
     try {
-      return await runLab({ name: free, nodes, log }, use)
+      return await runLab({ ...options, name: free }, use)
     } catch (error) {
       if (!(error instanceof LabInUse)) throw error
       report(`  ${error.message}: it is left alone, and the new one is called ${NAME}-${count + 1}`)

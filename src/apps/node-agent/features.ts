@@ -6,7 +6,16 @@ import { LinuxPing } from '../../adapters/linux/ping/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
 import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
-import { bgpAdvertisements, bgpPeers, endpointSlices, HEADLESS_LABEL, ipAddressPools, nodes } from '../../api/index.ts'
+import {
+  AGENT_KEEPING_PATH,
+  agentKeeping,
+  bgpAdvertisements,
+  bgpPeers,
+  endpointSlices,
+  HEADLESS_LABEL,
+  ipAddressPools,
+  nodes,
+} from '../../api/index.ts'
 import { AvoidDeadNodes } from '../../control/node-agent/avoid-dead-nodes/index.ts'
 import { type FeatureName, type FeatureOptions, kernelProblem } from '../../control/node-agent/index.ts'
 import { KeepConnections, withoutRules } from '../../control/node-agent/keep-connections/index.ts'
@@ -76,7 +85,11 @@ function keepConnections({ flags }: AgentPlatform): AgentFeature {
       const refusal = tryRules(kernel, options)
       if (refusal !== undefined) {
         const unknown = async () => asJson({ unknown: refusal })
-        return { tasks: [withoutRules(socket)], probeRoutes: { [CONNECTIONS_PATH]: unknown } }
+        const probeRoutes = {
+          [CONNECTIONS_PATH]: unknown,
+          [AGENT_KEEPING_PATH]: async () => asJson(agentKeeping(refusal)),
+        }
+        return { tasks: [withoutRules(socket)], probeRoutes }
       }
       const keeping = new KeepConnections({
         ...options,
@@ -91,7 +104,8 @@ function keepConnections({ flags }: AgentPlatform): AgentFeature {
         const { kind, message } = options.dataPlane.current()
         return asJson(kind === 'netfilter' ? await keeping.connections() : { unknown: message })
       }
-      return { tasks: [keeping], probeRoutes: { [CONNECTIONS_PATH]: connections } }
+      const state = async () => asJson(agentKeeping(keeping.whyNotKeeping()))
+      return { tasks: [keeping], probeRoutes: { [CONNECTIONS_PATH]: connections, [AGENT_KEEPING_PATH]: state } }
     },
   }
 }

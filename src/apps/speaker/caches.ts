@@ -46,6 +46,7 @@ export const keepOf = {
       ipFamilies: spec?.ipFamilies,
       ports: spec?.ports?.map(({ protocol, port }) => ({ protocol, port })),
       externalTrafficPolicy: spec?.externalTrafficPolicy,
+      sessionAffinity: spec?.sessionAffinity,
       healthCheckNodePort: spec?.healthCheckNodePort,
       selector: spec?.selector,
     },

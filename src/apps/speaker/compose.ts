@@ -74,6 +74,7 @@ function composeAnnouncing(parts: SpeakerParts, features: readonly SpeakerFeatur
     nodes: caches.nodes,
     membership,
     lifecycle: parts.lifecycle,
+    verdicts: parts.verdicts,
     protocols: [parts.bgpSide.bgp, parts.layer2Side.layer2],
     onProgress: parts.membershipSide.onProgress,
     plan: {

@@ -1,8 +1,8 @@
 /** Decides how long a node may be silent before it counts as dead. */
-import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
+import { MAX_PAUSE_MS } from '../../core/announcement/index.ts'
+import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import { Fatal } from '../daemon.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
-import type { SpeakerPlatform } from './platform.ts'
 
 /** Kubernetes itself reports a node as not ready after 40 to 50 s. */
 const MAX_DETECTION_MS = 30_000
@@ -20,11 +20,8 @@ export function readDetectionMs(flags: SpeakerFlags): number {
   throw new Fatal({ op: 'startup', msg: '--failure-detection-time and --fast-failover exclude each other', provided })
 }
 
-/**
- * The time for a Pod that was written for upstream, unless a flag says otherwise. No node agent keeps connections
- * there, so a fast failover would reset them in each link flap, and upstream's chart 0.14 cannot pass a flag.
- */
-export function chooseDetectionMs({ flags, pod }: Pick<SpeakerPlatform, 'flags' | 'pod'>): number | undefined {
-  const isTold = flags['failure-detection-time'] !== '' || flags['fast-failover']
-  return pod.lacksHeartbeatPort && !isTold ? TOLERANT_DETECTION_MS : undefined
+/** How much longer some addresses wait for a silent node. Undefined if a flag sets one time for all of them. */
+export function readPauseWaitMs(flags: SpeakerFlags): number | undefined {
+  const isSet = flags['failure-detection-time'] !== '' || flags['fast-failover']
+  return isSet ? undefined : MAX_PAUSE_MS - DEFAULT_DETECTION_MS
 }

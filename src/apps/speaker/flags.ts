@@ -1,5 +1,6 @@
+import { MAX_PAUSE_MS } from '../../core/announcement/index.ts'
 import { parseDuration } from '../../core/config/index.ts'
-import { DEFAULT_DETECTION_MS, TOLERANT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
+import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import { FEW_ADDRESSES, FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
 import { commonFlags } from '../common-flags.ts'
 import { Fatal } from '../daemon.ts'
@@ -48,15 +49,17 @@ export const speakerFlags = {
     type: 'string',
     default: '',
     help:
-      `layer 2: a node is dead after this time without heartbeats, from ${DEFAULT_DETECTION_MS}ms up to 30s; ` +
-      `empty: ${DEFAULT_DETECTION_MS}ms, or ${TOLERANT_DETECTION_MS / 1000}s in a Pod that was written for upstream; ` +
+      'layer 2: all addresses leave a node after this time without heartbeats, ' +
+      `from ${DEFAULT_DETECTION_MS}ms up to 30s; ` +
+      `empty: ${DEFAULT_DETECTION_MS}ms where a move loses nothing, and ${MAX_PAUSE_MS / 1000}s elsewhere; ` +
       `for hypervisors that pause machines, set it to the longest pause plus ${DEFAULT_DETECTION_MS}ms`,
   },
   'fast-failover': {
     type: 'bool',
     default: false,
     help:
-      'layer 2: send heartbeats five times as often, so that 3 to 16 speakers detect a crash in 80 ms; ' +
+      'layer 2: send heartbeats five times as often, so that among 3 to 16 speakers all addresses leave a node ' +
+      'after 80 ms of silence; ' +
       'a machine that stalls for 50 ms can then lose its addresses, so use it on quiet nodes, with SYS_NICE',
   },
   'kube-proxy-health-address': {

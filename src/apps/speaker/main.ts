@@ -67,7 +67,6 @@ function composeRoutes({ parts, features, announcing, config }: Speaker): Compos
     learned: () => ({
       dataPlane: parts.dataPlane.current(),
       blockedChecks: parts.blockedChecks.current(),
-      chosenDetectionMs: membershipSide.chosenDetectionMs,
     }),
     frrK8s: bgpSide.frrK8s,
     connections: linuxRouterWatch,

@@ -10,6 +10,7 @@ import { FakeMetrics } from '../../testing/system/fake-metrics.ts'
 import { FakeRandom } from '../../testing/system/fake-random.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { parseFlags } from '../flags.ts'
+import { readPauseWaitMs } from './detection-time.ts'
 import { type SpeakerFlags, speakerFlags } from './flags.ts'
 import { linuxHost } from './linux.ts'
 import { checkMembership, composeMembership } from './membership.ts'
@@ -55,31 +56,26 @@ test('an invalid duration for hold-down is refused', () => {
 })
 
 /** The parts of a platform that the membership uses. */
-function platform(flags: SpeakerFlags, pod = { lacksHeartbeatPort: false }): Platform<SpeakerFlags> {
+function platform(flags: SpeakerFlags): Platform<SpeakerFlags> {
   const [kube, log, metrics] = [new FakeKube(), new FakeLog(), new FakeMetrics()]
   const informers = { of: () => kube.informer(pods) }
-  const fakes = { flags, pod, log, metrics, informers, namespace: 'm', clock, random: new FakeRandom() }
+  const fakes = { flags, log, metrics, informers, namespace: 'm', clock, random: new FakeRandom() }
   return fakes as unknown as Platform<SpeakerFlags>
 }
 
-for (const [flags, lacksHeartbeatPort, detectionMs] of [
-  [[], false, 400],
-  [[], true, 4000],
-  [['--failure-detection-time=400ms'], true, 400],
-  [['--failure-detection-time=10s'], true, 10_000],
-  [['--fast-failover'], true, 400],
+for (const [flags, detectionMs, pauseWaitMs] of [
+  [[], 400, 3600],
+  [['--failure-detection-time=400ms'], 400, undefined],
+  [['--failure-detection-time=10s'], 10_000, undefined],
+  [['--fast-failover'], 400, undefined],
 ] as const)
-  test(`the detection time in ${lacksHeartbeatPort ? "upstream's" : 'our'} Pod with the flags [${flags}]`, t => {
+  test(`the detection time with the flags [${flags}], and whether some addresses wait longer`, t => {
     const createHeartbeats = t.mock.fn((_options: { detectionMs?: number }) => undefined)
-    const given = platform(parse([...MEMBERLIST, ...flags]), { lacksHeartbeatPort })
+    const given = platform(parse([...MEMBERLIST, ...flags]))
     composeMembership({ ...given, host: { createHeartbeats } as unknown as Host })
     assert.equal(createHeartbeats.mock.calls[0]!.arguments[0].detectionMs, detectionMs)
+    assert.equal(readPauseWaitMs(given.flags), pauseWaitMs)
   })
-
-test("without heartbeats, a speaker in upstream's Pod chooses no detection time", () => {
-  const given = platform(parse([...MEMBERLIST, '--heartbeat-port=0']), { lacksHeartbeatPort: true })
-  assert.equal(composeMembership({ ...given, host: {} as Host }).chosenDetectionMs, undefined)
-})
 
 /** An address that no other test process uses. */
 const LOOPBACK = `127.${process.pid >> 16}.${(process.pid >> 8) & 255}.${process.pid & 255}`

@@ -20,7 +20,7 @@ import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal } from '../daemon.ts'
 import { keepOf } from './caches.ts'
-import { chooseDetectionMs, readDetectionMs } from './detection-time.ts'
+import { readDetectionMs, readPauseWaitMs } from './detection-time.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { readMemberlistConfig } from './memberlist-config.ts'
 import { KeyReload, keyringOf, readSecrets } from './memberlist-keys.ts'
@@ -44,8 +44,6 @@ export interface ComposedMembership {
   /** Must start before the speaker announces: without subnets it counts as one of 0.1.0. */
   readonly watchSubnets?: (interfaces: Interfaces, excludes: (name: string) => boolean) => Task
   readonly heartbeatPort?: number
-  /** Set if the speaker has chosen a longer detection time than its flags ask for. */
-  readonly chosenDetectionMs?: number | undefined
 }
 
 const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && flags['ml-labels'] !== ''
@@ -101,8 +99,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     ...(keyring && { keyring }),
   })
   const refused = new RefusedPackets('heartbeat', { clock, log, metrics })
-  const chosenDetectionMs = heartbeatPort > 0 ? chooseDetectionMs(platform) : undefined
-  const detectionMs = chosenDetectionMs ?? readDetectionMs(flags)
+  const detectionMs = readDetectionMs(flags)
   const heartbeats =
     heartbeatPort === 0
       ? undefined
@@ -125,6 +122,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     clock,
     log,
     absenceMs: readDuration(flags, 'quiet-takeover'),
+    pauseWaitMs: readPauseWaitMs(flags),
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),
     heartbeats,
   })
@@ -137,7 +135,6 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
   return {
     membership,
     heartbeatPort,
-    chosenDetectionMs,
     troubles() {
       const refusedPackets = [...memberlist.refused.recent(), ...refused.recent()]
       const failedProbes = memberlist.failedProbes()
@@ -145,7 +142,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     },
     tasks: [memberlistMetrics, ...(reload ? [reload] : []), orFatal(membership)],
     onProgress: () => heartbeats?.pulse?.(),
-    refreshNeighbors: links => new NeighborRefresh({ links, overdue: () => membership.overdueAddresses() }),
+    refreshNeighbors: links => new NeighborRefresh({ links, silent: () => membership.silentAddresses() }),
     watchSubnets: (interfaces, excludes) =>
       new OwnSubnets({
         address,

@@ -9,7 +9,6 @@ import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
 import { composeBlockedChecks } from './blocked-checks.ts'
 import { cachesOf } from './caches.ts'
-import { readDetectionMs } from './detection-time.ts'
 import { readDuration } from './flags.ts'
 import { readHealthAddress } from './health-address.ts'
 import { composeMembership } from './membership.ts'
@@ -73,7 +72,6 @@ export function composeParts(platform: SpeakerPlatform) {
     lifecycle,
     pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
-    detectionMs: membershipSide.chosenDetectionMs ?? readDetectionMs(flags),
     keepsConnections: flags['keep-connections-port'] !== 0,
     repliesWithPreviousMac: flags['reply-with-previous-mac'],
     recorder: platform.recorder,

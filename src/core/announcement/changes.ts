@@ -87,11 +87,12 @@ const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, 
  * of a `SharedRoute`, and to the Services on its own addresses.
  */
 function competitorsOf(node: string, state: ClusterState): string[] {
-  const { config, nodes, members, absentSpeakers } = state
+  const { config, nodes, members, absentSpeakers, silentNodes } = state
   const isExcluded = lastKnownNode(node, state)?.labels[EXCLUDE_LABEL] !== undefined
   const objects = members === undefined || isExcluded || mayShareRoutes(config) ? nodes.keys() : []
   const withAddresses = nodeAddressesIn(state).livingNodes.values()
-  return [...objects, ...withAddresses, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
+  const formerMembers = [...(absentSpeakers?.keys() ?? []), ...(silentNodes?.keys() ?? [])]
+  return [...objects, ...withAddresses, ...(members ?? []), ...formerMembers]
 }
 
 /** One such candidate makes all speakers elect without regard to interfaces. */
@@ -100,8 +101,8 @@ function hidesInterfaces(name: string, { config, members, interfaces }: ClusterS
   return namedInterfaces(config.l2Advertisements).length > 0
 }
 
-function winsBy(name: string, { config, members }: ClusterState): ChangedNode['winsBy'] {
-  if (members?.has(name) === false) return 'nothing'
+function winsBy(name: string, { config, members, silentNodes }: ClusterState): ChangedNode['winsBy'] {
+  if (members?.has(name) === false && !silentNodes?.has(name)) return 'nothing'
   return config.l2Advertisements.some(({ preferredNodes }) => preferredNodes.has(name)) ? 'preference' : 'hash'
 }
 
@@ -110,6 +111,7 @@ function isSameNode(name: string, a: ClusterState, b: ClusterState): boolean {
     a.members?.has(name) === b.members?.has(name) &&
     a.held?.has(name) === b.held?.has(name) &&
     a.absentSpeakers?.get(name) === b.absentSpeakers?.get(name) &&
+    a.silentNodes?.get(name) === b.silentNodes?.get(name) &&
     a.deletedNodes?.get(name) === b.deletedNodes?.get(name) &&
     isSame(a.interfaces?.get(name), b.interfaces?.get(name), names => names) &&
     isSame(a.reports?.get(name), b.reports?.get(name), withoutPorts) &&

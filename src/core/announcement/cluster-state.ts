@@ -19,6 +19,8 @@ export interface ClusterState {
   readonly members: ReadonlySet<string> | undefined
   /** Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. */
   readonly absentSpeakers?: ReadonlyMap<string, number>
+  /** Former members that may only be pausing. Empty if a flag sets one time for all addresses. */
+  readonly silentNodes?: ReadonlyMap<string, SilentNode> | undefined
   /** Former members whose speaker and kernel have been silent for longer than a pause. */
   readonly lostNodes?: ReadonlySet<string>
   /** This speaker's node, while it lacks the API server. */
@@ -50,6 +52,13 @@ export interface ClusterState {
   readonly isLeased?: ((address: Address) => boolean) | undefined
   readonly hash: Hash
   readonly options: AnnouncementOptions
+}
+
+/** A former member that may only be pausing, with what it has published last. */
+export interface SilentNode {
+  readonly report: NodeReport | undefined
+  readonly interfaces: ReadonlySet<string> | undefined
+  readonly wasHeld: boolean
 }
 
 /** A speaker outlives its Node object. The deletion must not bring traffic back to an excluded or drained node. */

@@ -42,6 +42,8 @@ export interface NotAnnounced {
 
 export interface Standby {
   readonly owner: string
+  /** If the owner falls silent, it keeps the address until a pause is ruled out. */
+  readonly waitsOutPause: boolean
   /** What this node announces when the owner is gone, if nothing else changes. */
   readonly announcement: Announcement
 }

@@ -11,12 +11,13 @@ import {
   type Winners,
 } from '../election/index.ts'
 import { formatAddress } from '../ip/index.ts'
-import { byAge, handlesClass } from '../kubernetes/service.ts'
+import { byAge, handlesClass, type Service } from '../kubernetes/service.ts'
 import { followsLink, hostPartOf } from '../link-prefix/index.ts'
 import type { Reason, ReasonCode } from '../reasons/reason.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
+import type { Standby } from './diff.ts'
 import {
   type Eligibility,
   eligibilityOf,
@@ -24,6 +25,7 @@ import {
   isUnconditionalCandidate,
   selectedInterfaces,
 } from './eligibility.ts'
+import { type WaitReason, waitsFor, whyWaitOutPause, withSilentNodes } from './failover-time.ts'
 import { Layer2Candidates } from './layer2-candidates.ts'
 import {
   type Balance,
@@ -50,7 +52,7 @@ export interface Layer2Decision {
   /** As in `NotAnnounced`. */
   readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
-  readonly standbyFor: string | undefined
+  readonly standbyFor: Omit<Standby, 'announcement'> | undefined
   /** Whether the controller has recorded an owner (`--no-fail-back`). */
   readonly hasRecord: boolean
   /** This node could announce, and another one wins. */
@@ -74,6 +76,7 @@ interface Owner extends Pick<Layer2Decision, 'interfaces' | 'withheld'> {
 
 interface GroupElection extends Election, Choice {
   readonly services: readonly string[]
+  readonly sharers: readonly Service[]
   /** Those of the Services that have candidates, the oldest first. */
   readonly announceable: readonly Eligibility[]
 }
@@ -87,6 +90,12 @@ interface Rank {
   readonly wins: boolean
   /** As from `betterCandidates`. Absent if the node is no candidate, and with balanced placement. */
   readonly better?: readonly string[]
+}
+
+/** A silent node that keeps an address for now. */
+interface SilentOwner {
+  readonly node: string
+  readonly reason: WaitReason
 }
 
 const NO_CANDIDATE: Rank = { wins: false }
@@ -105,6 +114,7 @@ export class Layer2Planner {
   readonly #eligibilities = new Map<string, Eligibility>()
   readonly #elections = new Map<string, GroupElection>()
   #lastDecided: GroupElection | undefined
+  #withSilentNodes: Layer2Planner | undefined
 
   constructor(state: ClusterState) {
     this.#state = state
@@ -123,10 +133,14 @@ export class Layer2Planner {
     const minority = wins || passedOver?.code === 'heldDown' ? this.#state.minorities?.get(node) : undefined
     const withheld = this.#withheldBy(node, admitted, election)
     const allWithheld = wins ? whyAllWithheld(withheld, admitted) : undefined
-    const veto = minority ? inMinority(node, minority) : allWithheld
+    const silentOwner = election.candidates.has(node) ? this.#silentOwnerOf(admitted, node, election) : undefined
+    const waiting = wins && silentOwner ? waitsFor(silentOwner.node, silentOwner.reason) : undefined
+    const veto = minority ? inMinority(node, minority) : (allWithheld ?? waiting)
     const announces = wins && veto === undefined
     // Neither a prepared takeover nor one of unanswered addresses may include the address of another node.
     const mayTakeOver = withheld.size === 0
+    const losesElection = !wins && election.candidates.has(node) && !this.#state.minorities?.has(node)
+    const nextAfter = silentOwner ? waiting && silentOwner.node : onlyOf(better)
     const dependency = eligibility.candidates.has(node)
       ? this.#dependencyOfCandidate(node, election, better)
       : dependencyOfNonCandidate(node, eligibility, this.#state)
@@ -155,12 +169,15 @@ export class Layer2Planner {
         if (veto !== undefined) return veto.code
         return causeAgainst(eligibility, node, this.#state) ?? (leftOut ?? passedOver)?.code ?? 'electionLost'
       },
-      standbyFor: mayTakeOver && better?.length === 1 ? better[0] : undefined,
+      standbyFor:
+        mayTakeOver && nextAfter !== undefined
+          ? { owner: nextAfter, waitsOutPause: this.#whyWait(nextAfter, node, election) !== undefined }
+          : undefined,
       hasRecord: election.recordedOwner !== undefined,
-      losesElection: mayTakeOver && !wins && election.candidates.has(node) && !this.#state.minorities?.has(node),
+      losesElection: mayTakeOver && losesElection && silentOwner === undefined,
       winsWithoutRecord: !wins && this.#winsWithoutRecord(node, election, better),
       hasOwner: election.candidates.size > 0,
-      dependsOn: withheld.size > 0 ? 'all' : dependency,
+      dependsOn: withheld.size > 0 || silentOwner ? 'all' : dependency,
       withheld,
       warnings: announces ? this.#candidates.warningsFor(node, election.announceable) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
@@ -203,6 +220,27 @@ export class Layer2Planner {
     if (previous === election || previous?.services.length !== 1) return
     this.#eligibilities.delete(previous.services[0]!)
     this.#elections.delete(previous.services[0]!)
+  }
+
+  /** The silent node that has the clients of the Service, if `node` must not take them yet. */
+  #silentOwnerOf(admitted: Admitted, node: string, election: GroupElection): SilentOwner | undefined {
+    const { silentNodes } = this.#state
+    if (!silentNodes?.size) return undefined
+    // A fast failover must not pay for a second election.
+    if (![...silentNodes.keys()].some(silent => this.#whyWait(silent, node, election))) return undefined
+    this.#withSilentNodes ??= new Layer2Planner(withSilentNodes(this.#state))
+    const [owner = ''] = this.#withSilentNodes.orderOf(admitted)
+    const reason = silentNodes.has(owner) ? this.#whyWait(owner, node, election) : undefined
+    return reason && { node: owner, reason }
+  }
+
+  #whyWait(owner: string, successor: string, { sharers }: GroupElection): WaitReason | undefined {
+    const { reports, silentNodes } = this.#state
+    return whyWaitOutPause({
+      services: sharers,
+      nodes: [owner, successor],
+      reportOf: name => reports?.get(name) ?? silentNodes?.get(name)?.report,
+    })
   }
 
   #withheldBy(node: string, admitted: Admitted, { candidates, passedOver }: GroupElection): Withheld {
@@ -311,16 +349,22 @@ export class Layer2Planner {
       .filter(({ candidates }) => candidates.size > 0)
       .sort((a, b) => byAge(a.service, b.service)) // so that a Service that joins an address does not move it
     const lead = announceable[0] ?? eligibility
-    const services = group.map(({ service }) => service.key)
+    const sharers = group.map(({ service }) => service)
+    const services = sharers.map(({ key }) => key)
     const { candidates, passedOver } = this.#candidates.choose(announceable)
     const first = lead.addresses[0]!
     // A new prefix must not change the owner, through which open connections pass.
     const address = followsLink(lead.pool, first) ? hostPartOf(first) : first
     const recordedOwner = this.#candidates.recordedOwnerOf(announceable)
-    const election = { candidates, passedOver, address, scores: lead.scores, recordedOwner, services, announceable }
+    const { scores } = lead
+    const election = { candidates, passedOver, address, scores, recordedOwner, services, sharers, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election
   }
+}
+
+function onlyOf(nodes: readonly string[] | undefined): string | undefined {
+  return nodes?.length === 1 ? nodes[0] : undefined
 }
 
 function dependencyOfNonCandidate(node: string, eligibility: Eligibility, state: ClusterState): Dependency {

@@ -44,7 +44,7 @@ for (const balanced of [false, true])
   })
 
 test('the first node of the election prepares to take over from the recorded owner', () => {
-  assert.equal(elect({ [OWNER_ANNOTATION]: LAST }).decide(FIRST).standbyFor, LAST)
+  assert.equal(elect({ [OWNER_ANNOTATION]: LAST }).decide(FIRST).standbyFor?.owner, LAST)
 })
 
 const preferFirst = anAdvertisement({ preferredNodes: new Map([[FIRST, 1]]) })

@@ -22,6 +22,8 @@ export interface NodeReport {
   readonly portless?: true
   /** It passes the check with kube-proxy itself, and not with a CNI on that port. Absent up to 0.4.0. */
   readonly runsKubeProxy?: true
+  /** Its node agent says that it keeps connections now. */
+  readonly keepsConnections?: true
   /** The node has been without the API server for long, so it may forward to Pods that are gone. Absent up to 0.4.0. */
   readonly outdated?: boolean
   /** `UNNAMED_LINKS` and the `linkTag` of each published interface, if it has no link-local address. */

@@ -40,6 +40,8 @@ export interface Service {
   readonly primaryFamily?: Family
   readonly ports: readonly ServicePort[]
   readonly localTrafficPolicy: boolean
+  /** `spec.sessionAffinity` is `ClientIP`. */
+  readonly hasAffinity?: boolean
   /** With policy Local: the port on which kube-proxy says whether its node has a ready endpoint. */
   readonly healthCheckNodePort?: number
   /** `spec.selector`. */

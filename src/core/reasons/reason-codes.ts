@@ -99,6 +99,7 @@ export type AnnouncementCode =
   | 'otherLoadBalancerClass'
   | 'ownNodeCannotAnnounce'
   | 'owner'
+  | 'ownerMayBePausing'
   | 'serviceDeleted'
   | 'sharedIPWithServiceSelector'
   | 'speakerTooOld'

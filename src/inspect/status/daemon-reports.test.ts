@@ -79,14 +79,6 @@ test('a blocked check is a problem if an enabled option needs it, and otherwise 
   assert.deepEqual(await findingsIn(live), ['warn nodeCheckBlocked n1 n2', 'note nodeCheckBlocked'])
 })
 
-test('a detection time that the speakers have chosen themselves is one note', async () => {
-  const live = clusterWith([])
-  const learned = { dataPlane: aDataPlane(), chosenDetectionMs: 4000 }
-  live.podAnswer = ({ name }) => ({ ...aView(name.replace('speaker-', '')), learned })
-  assert.deepEqual(await findingsIn(live), ['note detectionTimeChosen'])
-  assert.match((await statusIn(live)).summary.notes[0]!.summary, /failover takes 4 s/)
-})
-
 test('a speaker of 0.1.0, which knows no subnets, does not hide an owner without one', async () => {
   const live = clusterWith([node('n3'), speakerPod('n3')], { subnets: [] })
   const { podAnswer } = live

@@ -17,6 +17,7 @@ import {
   speakerPod,
 } from '../../testing/kubernetes/cluster-objects.ts'
 import { aDataPlane } from '../../testing/speaker/data-planes.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { listCluster } from '../source/index.ts'
 import { observe, protectionsText, statusOf } from './index.ts'
 
@@ -83,13 +84,19 @@ const LINES: [what: string, changes: KubeObject[], line: string, view?: object][
     'memberlist off',
     [],
     `keepConnections; impaired: noFailBack, avoidDeadNodes, ${REMOVAL} (memberlist is off)`,
-    aView('n1', { speaker: { members: undefined } }),
+    aView('n1', { speaker: { members: undefined, reports: {} } }),
   ],
   [
     'a firewall',
     [],
     `keepConnections, noFailBack; impaired: avoidDeadNodes, ${REMOVAL} (nodes do not answer TCP 10250)`,
-    { ...aView('n1'), learned: { dataPlane: aDataPlane(), blockedChecks: [BLOCKED] } },
+    { ...viewWithKeeping(['n1', 'n2', 'n3']), learned: { dataPlane: aDataPlane(), blockedChecks: [BLOCKED] } },
+  ],
+  [
+    'an agent that hears no other one',
+    [],
+    `noFailBack, avoidDeadNodes, ${REMOVAL}; impaired: keepConnections (on n2)`,
+    viewWithKeeping(['n1', 'n3']),
   ],
 ]
 for (const [what, changes, line, view] of LINES)
@@ -97,6 +104,13 @@ for (const [what, changes, line, view] of LINES)
     const { summary } = await statusWith([...PROTECTED, ...changes], view)
     assert.equal(protectionsText(summary.protections), line)
   })
+
+function viewWithKeeping(keeping: readonly string[]) {
+  const reportOf = (name: string) => aReport({ keepsConnections: keeping.includes(name) || undefined })
+  return aView('n1', {
+    speaker: { reports: Object.fromEntries(['n1', 'n2', 'n3'].map(name => [name, reportOf(name)])) },
+  })
+}
 
 const NO_HTTPS = 'failed to do request: Head "https://r.example/v2/": http: server gave HTTP response to HTTPS client'
 const BACK_OFF = 'Back-off pulling image "r.example/controller:1"'

@@ -24,7 +24,6 @@ export function notesOf(observed: Observed, services: readonly ServiceRow[]): No
     ...aboutLease(observed),
     ...aboutOtherAnnouncer(observed),
     ...aboutSpeakers(observed),
-    ...aboutDetectionTime(observed),
     ...aboutFirewall(observed),
     ...aboutNodeAgents(observed),
     ...aboutDataPlanes(observed),
@@ -61,16 +60,6 @@ function aboutSpeakers({ answers: { views, silent } = NOT_QUERIED, isFromFiles }
       services: [],
     },
   ]
-}
-
-function aboutDetectionTime({ answers: { views } = NOT_QUERIED }: Observed): Note[] {
-  const ms = views.find(({ learned }) => learned?.chosenDetectionMs)?.learned?.chosenDetectionMs
-  if (ms === undefined) return []
-  const summary =
-    `a layer 2 failover takes ${ms / 1000} s: in Pods that were written for upstream, ` +
-    'speakers wait that long, so that a link flap resets no connection'
-  const fix = 'for a faster failover, switch to our chart with high availability, or set --failure-detection-time'
-  return [{ code: 'detectionTimeChosen', summary, fix, services: [] }]
 }
 
 function aboutFirewall(observed: Observed): Note[] {

@@ -26,7 +26,7 @@ export function protectionsOf(observed: Observed): Protection[] {
   const probes = speakers ?? blockedProbes(observed)
   const removal = ofController(observed, 'fast-endpoint-removal') ?? probes ?? tooFewSpeakers(observed) ?? ON
   const states = {
-    keepConnections: ofAgents(observed, 'keepConnections', 'keep-connections-port') ?? ON,
+    keepConnections: ofAgents(observed, 'keepConnections', 'keep-connections-port') ?? notKeeping(observed) ?? ON,
     noFailBack: ofController(observed, 'no-fail-back') ?? speakers ?? ON,
     avoidDeadNodes: ofAgents(observed, 'avoidDeadNodes', 'avoid-dead-nodes-port') ?? probes ?? ON,
     fastEndpointRemoval: removal,
@@ -72,6 +72,13 @@ function ofAgents(observed: Observed, name: string, portFlag: string): State | u
   const failing = nodes.filter(node => !working.has(node))
   if (failing.length > 0) return impaired(`on ${shortList(failing)}`)
   return unknown.length > 0 ? { state: 'unknown' } : undefined
+}
+
+/** An agent without a problem may still hear no other one. A single node has no other to keep connections for. */
+function notKeeping({ answers }: Observed): State | undefined {
+  const reports = Object.entries(answers?.views[0]?.speaker.reports ?? {})
+  const nodes = reports.flatMap(([node, { keepsConnections }]) => (keepsConnections ? [] : node))
+  return reports.length > 1 && nodes.length > 0 ? impaired(`on ${shortList(nodes.sort())}`) : undefined
 }
 
 function speakerTrouble(observed: Observed): State | undefined {

@@ -22,14 +22,7 @@ import { entriesOf, previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
 import { checkEdits } from './difference/objects.ts'
 import type { Installed, Observation, Situation } from './observation.ts'
-import {
-  type Availability,
-  availabilityOf,
-  detectionSetting,
-  isPartOfSwitch,
-  needsSwitch,
-  type Refusal,
-} from './switch.ts'
+import { type Availability, availabilityOf, isPartOfSwitch, needsSwitch, type Refusal } from './switch.ts'
 
 export interface HelmProposal {
   readonly way: 'helm'
@@ -72,10 +65,7 @@ export function proposeValues(
   const values = { highAvailability: defaults?.highAvailability, ...given }
   const availability = availabilityOf(values, verb === 'take over' || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, values, installedValues)
-  const beforeTyped = [
-    ...(defaults ? defaultSettings(given, defaults) : []),
-    ...(availability.detection ? [detectionSetting(availability.detection)] : []),
-  ]
+  const beforeTyped = defaults ? defaultSettings(given, defaults) : []
   const afterTyped = [...noLayer2Settings(values), ...turnOffSettings(fit)]
   const valueArgs = [
     ...setArgs(beforeTyped),

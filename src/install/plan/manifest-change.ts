@@ -24,7 +24,6 @@ import {
   type Availability,
   availabilityOf,
   DETECTION_FLAG,
-  detectionSetting,
   isPartOfSwitch,
   needsSwitch,
   type Refusal,
@@ -77,8 +76,7 @@ export function proposeObjects(
   const effective = withSettingsOfPods(given, running)
   const availability = availabilityOf(effective, isSwitch || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, effective, installedValues)
-  const detection = availability.detection ? [detectionSetting(availability.detection)] : []
-  const values = withSettings(given, [...detection, ...turnOffSettings(fit)])
+  const values = withSettings(given, turnOffSettings(fit))
   const additions = {
     values,
     formerValues: isSwitch ? undefined : installedValues,

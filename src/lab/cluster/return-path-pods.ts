@@ -10,6 +10,11 @@ import { createPod } from './populate.ts'
 
 const FLAGS = ['--return-path=false', '--keep-connections-port=7948', '--health-probe-port=17474']
 
+/** Whether a speaker's log says that its node agent keeps connections now. */
+export function saysConnectionsAreKept(log: string): boolean {
+  return log.match(/"keepsConnections":\w+/g)?.at(-1) === '"keepsConnections":true'
+}
+
 export class ReturnPathPods {
   readonly #kube: KubeClient
   readonly #daemons: Daemons

@@ -13,9 +13,6 @@ const REWRITE_RULES = 'table ip t { chain c { ip ttl set 1; }; }'
 const DUP_RULES = 'table ip t { chain c { dup to 192.0.2.1; }; }; table ip6 t { chain c { dup to 2001:db8::1; }; }'
 
 export async function moveDuringDownload(lab: Lab, print: (line: string) => void, address: string): Promise<void> {
-  const obstacle = await whyNotKept(lab)
-  if (obstacle !== undefined) return print(`skipped: ${obstacle}`)
-  await lab.keepConnections.start()
   const download = lab.client.start(nodeCommand('download', [`http://${address}/download`]))
   let bytes = 0
   createInterface({ input: download.stdout! }).on('line', line => {
@@ -44,7 +41,7 @@ export async function moveDuringDownload(lab: Lab, print: (line: string) => void
 }
 
 /** Undefined if the kernel accepts the rules that keep connections. */
-async function whyNotKept(lab: Lab): Promise<string | undefined> {
+export async function whyNotKept(lab: Lab): Promise<string | undefined> {
   const refuses = async (rules: string) => (await lab.node(1).exec(['nft', '--check', rules])).code !== 0
   if (inUserNamespace() && (await refuses(REWRITE_RULES)))
     return 'the kernel lets no user namespace rewrite packets; root of the machine can run this step'

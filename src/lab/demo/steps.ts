@@ -2,26 +2,38 @@
 
 import { style, table } from '../../adapters/system/terminal.ts'
 import { services } from '../../api/kubernetes/index.ts'
+import { saysConnectionsAreKept } from '../cluster/return-path-pods.ts'
 import { type Failover, measureFailover } from '../faults/failover.ts'
 import { isInstalled } from '../host/tools.ts'
 import type { Lab } from '../lab.ts'
 import { nodeCommand } from '../programs.ts'
 import { waitFor } from '../wait.ts'
-import { moveDuringDownload } from './download.ts'
+import { moveDuringDownload, whyNotKept } from './download.ts'
 import { BACK_ENDS, DEMO_MANIFEST } from './manifest.ts'
 
 /** `fetch` retries for this long. A new process for each attempt would be too slow on a busy machine. */
 const FETCH_MS = '60000'
 
+/** As with high availability. */
+export const DEMO_SPEAKER_FLAGS = ['--keep-connections-port=7948']
+
 type Print = (text: string) => void
 
 export async function runDemo(lab: Lab, print: Print): Promise<void> {
+  const obstacle = await whyNotKept(lab)
+  await lab.keepConnections.start()
   await applyManifest(lab, print)
   const address = await waitForAddress(lab, print)
   await fetchPages(lab, print, address)
   await showOwner(lab, print, address)
   print(heading('A download goes on while its address moves (the option keepConnections)'))
-  await moveDuringDownload(lab, line => print(indent(line)), address)
+  if (obstacle === undefined) {
+    await moveDuringDownload(lab, line => print(indent(line)), address)
+    for (const { name } of lab.plan.nodes)
+      await waitFor(() => saysConnectionsAreKept(lab.logs(`speaker-${name}`)), `${name} to keep connections`)
+  } else {
+    print(indent(`skipped: ${obstacle}\nWithout kept connections, the failover below first rules out a pause.`))
+  }
   await loseOwner(lab, print, address)
 }
 

@@ -13,6 +13,7 @@ import { decodeAddresses, decodeSubnets, encodeAddresses, encodeSubnets } from '
 const CORDON = ':cordon'
 const PORTLESS = ':portless'
 const KUBE_PROXY = ':proxy'
+const KEEPS_CONNECTIONS = ':keep'
 /** Every speaker after 0.4.0 says one of these two. */
 const CURRENT = ':api'
 const OUTDATED = ':noapi'
@@ -61,6 +62,7 @@ function encodeReport(report: NodeReport): string[] {
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
   if (report.runsKubeProxy) entries.push(KUBE_PROXY)
+  if (report.keepsConnections) entries.push(KEEPS_CONNECTIONS)
   if (report.outdated !== undefined) entries.push(report.outdated ? OUTDATED : CURRENT)
   for (const tag of report.withoutNdp ?? []) entries.push(WITHOUT_NDP + tag)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
@@ -82,6 +84,7 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     drainCordoned: entries.includes(CORDON),
     ...(entries.includes(PORTLESS) && { portless: true }),
     ...(entries.includes(KUBE_PROXY) && { runsKubeProxy: true }),
+    ...(entries.includes(KEEPS_CONNECTIONS) && { keepsConnections: true }),
     ...(entries.includes(CURRENT) && { outdated: false }),
     ...(entries.includes(OUTDATED) && { outdated: true }),
     ...(withoutNdp.length > 0 && { withoutNdp }),

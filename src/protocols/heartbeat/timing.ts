@@ -123,8 +123,6 @@ export function reportedLimits(roundMs: number, { intervalMs }: Timing): Silence
 
 /** How long after its last heartbeat a peer in a small ring is dead. */
 export const DEFAULT_DETECTION_MS = predecessorLimits(0, DEFAULT_TIMING).deadMs
-/** Waits out the pauses and link flaps in which upstream moves no address. */
-export const TOLERANT_DETECTION_MS = 4000
 
 /** `--failure-detection-time`: the same packets, and longer limits. */
 export function timingOf(detectionMs: number): Timing {

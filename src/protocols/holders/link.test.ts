@@ -86,12 +86,27 @@ test('among 200 nodes a packet visits only the holders, in rising order', () => 
 test('in a quiet minute a holder sends six claims, and each other node one, two probes and few ticks', () => {
   const { nodes, sent, run } = network(3)
   nodes[0]!.hold([WEB])
-  run(10_000)
+  run(20_000) // the requests of the start are answered
   Object.assign(sent, { claim: 0, request: 0, own: 0, foreign: 0, tick: 0 })
   run(60_000)
   const { tick, ...messages } = sent
   assert.deepEqual(messages, { claim: 6 + 2, request: 0, own: 2, foreign: 2 })
   assert.ok(tick <= 2 * 7, `${tick} ticks`)
+})
+
+test('a node that starts hears an idle neighbor within a period, and notices when its broadcasts end', () => {
+  const { nodes, faults, run } = network(2)
+  faults.set(0, 'stopped')
+  run(20_000)
+  assert.equal(nodes[0]!.hearsNeighbor, false)
+  faults.clear()
+  run(PERIOD_MS + 1000)
+  assert.equal(nodes[0]!.hearsNeighbor, true)
+  run(300_000)
+  assert.equal(nodes[0]!.hearsNeighbor, true)
+  faults.set(1, 'cannot send')
+  run(140_000)
+  assert.equal(nodes[0]!.hearsNeighbor, false)
 })
 
 test('the others know a first connection before the next tick', () => {

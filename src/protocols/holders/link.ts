@@ -29,6 +29,8 @@ export const EVIDENCE_MS = 8000
 export const PERIOD_MS = 10_000
 /** A node without connections sends claims only to see whether its firewall lets them in. */
 const IDLE_PERIODS = 6
+/** Even an idle node has sent claims twice in this time. */
+const MAX_PERIODS_WITHOUT_NEIGHBOR = 2 * IDLE_PERIODS + 1
 /** Requests, and the claims that answer them, are sent at most once in so many ticks. */
 const REQUEST_TICKS = 4
 /** After a change the messages are repeated for so long, because a link may be just coming back. */
@@ -47,6 +49,8 @@ export class HolderLink {
   #ticks = 0
   #echoTick = -Infinity
   #periods = 0
+  /** The period in which a broadcast of another node last arrived. */
+  #neighborPeriod = -Infinity
   /** From these ticks on, the next answer and the next request may be sent. */
   #nextAnswerTick = 0
   #nextRequestTick = 0
@@ -54,6 +58,7 @@ export class HolderLink {
   #claimsEnd = 0
   #requestsEnd = BURST_TICKS
   #areClaimsDue = true
+  #wasAsked = false
   #unheardRounds = 0
   #hasChanged = false
   #isOutputOpen = true
@@ -65,6 +70,11 @@ export class HolderLink {
   /** The node receives no claims, not even its own. */
   get hearsNothing(): boolean {
     return this.#unheardRounds > MAX_UNHEARD_ROUNDS
+  }
+
+  /** The node's own broadcasts come back even if the network drops them, so only those of others prove the link. */
+  get hearsNeighbor(): boolean {
+    return this.#periods - this.#neighborPeriod <= MAX_PERIODS_WITHOUT_NEIGHBOR
   }
 
   get hasClaims(): boolean {
@@ -157,8 +167,10 @@ export class HolderLink {
     this.#unheardRounds = 0
     if (sameAddress(from, own)) return
     this.neighbor = from
+    if (message.type !== 'echo') this.#neighborPeriod = this.#periods
     const known = this.#peers.get(from.value)
     if (message.type === 'request') {
+      this.#wasAsked = true
       this.#areClaimsDue ||= this.hasClaims
       return
     }
@@ -196,10 +208,13 @@ export class HolderLink {
 
   endPeriod(): void {
     for (const peer of this.#peers.values()) peer.endPeriod()
-    if (++this.#periods % IDLE_PERIODS === 0 || this.hasClaims || this.hearsNothing) this.#sendClaims()
+    // An idle node answers a request only now. The other node may be starting, and waits to hear a neighbor.
+    const isDue = this.#wasAsked || this.hasClaims || this.hearsNothing
+    if (++this.#periods % IDLE_PERIODS === 0 || isDue) this.#sendClaims()
   }
 
   #sendClaims(): void {
+    this.#wasAsked = false
     this.#unheardRounds++
     for (const message of this.#claims) this.#options.send(message)
   }

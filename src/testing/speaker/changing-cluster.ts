@@ -1,6 +1,6 @@
 /** A cluster around the speaker of node-a that changes at random, in everything that decisions read. */
 import { endpointSlices, nodes, services } from '../../api/kubernetes/index.ts'
-import { type NodeReport, UNNAMED_LINKS } from '../../core/announcement/index.ts'
+import { type NodeReport, type SilentNode, UNNAMED_LINKS } from '../../core/announcement/index.ts'
 import type { BgpAdvertisement, ConfiguredPeer, L2Advertisement, Pool } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import {
@@ -31,6 +31,7 @@ export class ChangingCluster {
   readonly #random: FakeRandom
   readonly #odds = new Map<string, number>()
   readonly #held = new Set<string>()
+  readonly #silent = new Map<string, SilentNode>()
   readonly #pools: Pool[] = []
   readonly #layer2: L2Advertisement[] = []
   readonly #bgp: BgpAdvertisement[] = []
@@ -38,7 +39,7 @@ export class ChangingCluster {
   constructor(bench: Bench, seed: number) {
     this.#bench = bench
     this.#random = new FakeRandom(seed)
-    Object.assign(bench.membership, { held: () => new Set(this.#held) })
+    Object.assign(bench.membership, { held: () => new Set(this.#held), silentNodes: () => new Map(this.#silent) })
     for (const name of ALL_NODES) {
       this.#changeNode(name)
       this.#changeSpeaker(name)
@@ -56,6 +57,7 @@ export class ChangingCluster {
       () => this.#changeNode(name),
       () => this.#changeSpeaker(name),
       () => this.#joinOrLeave(this.#pick(ALL_NODES.slice(1))),
+      () => this.#endSilence(name),
       () => this.#changeService(this.#pick(SERVICES)),
       () => this.#changeEndpoints(this.#pick(SERVICES)),
       () => this.#changePool(this.#pick(POOLS)),
@@ -90,6 +92,7 @@ export class ChangingCluster {
       failingPorts: SERVICES.filter(() => this.#has('port fails')).map(index => FIRST_PORT + index),
       downPeers: this.#has('peer down') ? [PEER.name] : [],
       outdated: this.#has('outdated'),
+      keepsConnections: this.#has('no node agent') ? undefined : true,
       withoutNdp: this.#has('no link-local address') ? [UNNAMED_LINKS, 'eth0'] : undefined,
       subnets: POOLS.filter(() => !this.#has('off network')).map(pool => `10.0.${pool}.0/24`),
       addresses: this.#ownAddresses('floating address'),
@@ -109,7 +112,15 @@ export class ChangingCluster {
     if (members === undefined) return
     if (members.has(name) && this.#has('graceful stop')) membership.retirements.set(name, 0)
     else membership.retirements.delete(name)
+    if (members.has(name) && this.#has('pause')) {
+      const [report, interfaces] = [membership.reports().get(name), membership.interfaces().get(name)]
+      this.#silent.set(name, { report, interfaces, wasHeld: this.#held.has(name) })
+    } else this.#silent.delete(name)
     membership.set(...toggled(members, name))
+  }
+
+  #endSilence(name: string): void {
+    if (this.#silent.delete(name)) this.#changeSpeaker(name)
   }
 
   #changeService(index: number): void {
@@ -118,6 +129,7 @@ export class ChangingCluster {
     const resource = service(`s${index}`, [addressOf(host), ...ipv6], {
       externalTrafficPolicy: this.#pick(['Local', 'Cluster']),
       healthCheckNodePort: FIRST_PORT + index,
+      sessionAffinity: this.#has('affinity') ? 'ClientIP' : 'None',
     })
     const annotations: Record<string, string> = {}
     if (this.#has('moved')) annotations[PREFERRED_NODE_ANNOTATION] = this.#pick(ALL_NODES)

@@ -24,6 +24,7 @@ export function startLayer2<Change extends Partial<Layer2SideOptions>>(change: C
     metrics: new FakeMetrics(),
     clock: new FakeClock(),
     log: new FakeLog(),
+    verdicts: { watch: () => () => {} },
     ...change,
   }
   const { node, membership, interfaces, watches, clock } = fakes
@@ -33,9 +34,7 @@ export function startLayer2<Change extends Partial<Layer2SideOptions>>(change: C
     lifecycle,
     pauses,
     excludes: () => false,
-    verdicts: { watch: () => () => {} },
     quietMs: 0,
-    detectionMs: 0,
     keepsConnections: false,
     repliesWithPreviousMac: true,
     ...fakes,

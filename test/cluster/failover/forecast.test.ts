@@ -118,6 +118,11 @@ async function allNodesWork(): Promise<void> {
   await kubectl('rollout', 'status', '--namespace=default', 'daemonsets,deployments')
 }
 
+function setDetectionTime(time: string): Promise<string> {
+  const flag = { op: 'add', path: '/spec/template/spec/containers/0/args/-', value: `--failure-detection-time=${time}` }
+  return kubectl('patch', 'daemonset/speaker', '--type=json', `--patch=${JSON.stringify([flag])}`)
+}
+
 /** All Services of `expected` share the cut. */
 async function compare(t: TestContext, node: string, expected: Expected): Promise<void> {
   await allNodesWork()
@@ -171,7 +176,7 @@ describe('the forecast for a dead node', () => {
 
   test('without high availability: both policies, default BGP timers, one allowed node, and a single Pod', t =>
     compare(t, WORKER, {
-      local: 'all, about 1 s',
+      local: 'all, about 4 s',
       cluster: 'some, about 50 s',
       routed: 'some, about 90 s',
       bound: `all, ${ENDLESS}`,
@@ -193,6 +198,8 @@ describe('the forecast for a dead node', () => {
     // The controller marks no Pod that one of its Services cannot do without, and `bound` has the same Pods.
     await forecastFor(WORKER, { cluster: 'some, about 50 s' })
     await kubectl('delete', 'service/bound', '--namespace=default')
+    // Otherwise the move of the address would be the longest outage.
+    await setDetectionTime('400ms')
     await compare(t, WORKER, { cluster: 'some, about 2 s' })
   })
 
@@ -203,9 +210,16 @@ describe('the forecast for a dead node', () => {
     await compare(t, WORKER, { local: 'all, about 1 s', cluster: 'all, about 1 s', routed: 'some, about 1 s' })
   })
 
+  test('high availability and a port of UDP', async t => {
+    const port = { op: 'add', path: '/spec/ports/-', value: { name: 'udp', protocol: 'UDP', port: 443 } }
+    const name = { op: 'add', path: '/spec/ports/0/name', value: 'tcp' }
+    for (const n of [1, 2, 3, 4, 5, 6])
+      await kubectl('patch', `service/local-${n}`, '-n', 'default', '--type=json', `-p=${JSON.stringify([name, port])}`)
+    await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'all, about 1 s' })
+  })
+
   test('high availability with 4 s of detection', async t => {
-    const flag = { op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--failure-detection-time=4s' }
-    await kubectl('patch', 'daemonset/speaker', '--type=json', `--patch=${JSON.stringify([flag])}`)
+    await setDetectionTime('4s')
     await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'all, about 4 s' })
   })
 })

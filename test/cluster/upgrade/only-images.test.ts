@@ -66,10 +66,6 @@ describe("upstream's manifest with our images", needsUpstream(), () => {
     for (const command of COMMANDS) await eventually(async () => void (await outputOf(command, 0)))
   })
 
-  test('status says that the speakers have chosen a longer detection time', async () => {
-    assert.match(await outputOf('status', 0), /A layer 2 failover takes 4 s/)
-  })
-
   test('a Lease that is left over is only a note', async () => {
     await apply(OLD_LEASE)
     assert.match(await outputOf('status', 0), /Lease metallb-controller is left over/)

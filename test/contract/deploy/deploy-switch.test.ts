@@ -168,10 +168,10 @@ describe("upstream's installations", needsUpstream(), () => {
     const former = upstream('metallb-frr.yaml', '0.14.9')
     former.main.spec.template.spec.nodeSelector = { edge: 'true' }
     const switched = runWith(former, { speaker: { flags: { 'failure-detection-time': '4s' } } })
-    const flags = { 'failure-detection-time': '400ms' }
+    const flags = { 'failure-detection-time': null }
     const available = runWith(switched, { highAvailability: true, speaker: { flags } })
-    assert.match(argsOf(available), /fast-endpoint-removal=true.*keep-connections-port.*detection-time=400ms/)
-    assert.doesNotMatch(argsOf(available), /detection-time=4s/)
+    assert.match(argsOf(available), /fast-endpoint-removal=true.*keep-connections-port/)
+    assert.doesNotMatch(argsOf(available), /detection-time/)
     assert.partialDeepStrictEqual(available.workloads.at(-1)!.spec.template.spec, {
       nodeSelector: { edge: 'true' },
       containers: [{ name: 'return-path', image: 'example.com:5000/speaker:1-deploy.abc' }],
@@ -243,10 +243,16 @@ describe("upstream's installations", needsUpstream(), () => {
 })
 
 test('a switch without high availability says so, and names the values that turn it on', () => {
-  const { detection, findings, laterArgs } = availabilityOf({}, true)
-  assert.equal(detection, '4s')
-  assert.match(findings.map(({ message }) => message).join(), /not turn on high availability.*takes 4s/)
-  assert.equal(laterArgs.join(' '), '--set highAvailability=true --set speaker.flags.failure-detection-time=400ms')
+  const { findings, laterArgs } = availabilityOf({}, true)
+  assert.match(findings.map(({ message }) => message).join(), /not turn on high availability/)
+  assert.equal(laterArgs.join(' '), '--set highAvailability=true')
   assert.deepEqual(availabilityOf({ highAvailability: true }, true), { findings: [], laterArgs: [] })
   assert.deepEqual(availabilityOf({}, false), { findings: [], laterArgs: [] })
+})
+
+test('the plan notes a detection time, because it replaces the rule for all addresses', () => {
+  const notesFor = (time: string | null) =>
+    availabilityOf({ speaker: { flags: { 'failure-detection-time': time } } }, false).findings
+  assert.match(notesFor('400ms')[0]!.message, /moves every address after 400ms of silence/)
+  assert.deepEqual(notesFor(null), [])
 })

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import type { MetalLBSpec } from '../../../src/api/index.ts'
 import { readFlavours } from '../../../src/apps/operator/flavours.ts'
 import { desiredObjects } from '../../../src/control/operator/index.ts'
+import { MAX_PAUSE_MS } from '../../../src/core/announcement/index.ts'
 import { helmMissing, linesOf, merged, render, type Values } from '../../framework/deploy/helm.ts'
 import type { Manifest } from '../../framework/deploy/manifests.ts'
 
@@ -130,12 +131,14 @@ for (const [spec, values, count] of EXCEPTIONS)
   })
 
 const ON = { enabled: true }
+/** Endpoints and addresses leave a silent node after the same time. */
+const PAUSE = `${MAX_PAUSE_MS / 1000}s`
 const DELAYS: Record<string, [spec: MetalLBSpec, values: Values, delays: string[]]> = {
   'high availability': [{ highAvailability: true }, { highAvailability: true }, ['4s']],
   'its options one by one': [
     { keepConnections: true, avoidDeadNodes: true, fastEndpointRemoval: true },
     { keepConnections: ON, avoidDeadNodes: ON, fastEndpointRemoval: ON },
-    ['4s'],
+    [PAUSE],
   ],
   "the user's setting": [
     { highAvailability: true, endpointRemovalDelay: '0s' },
@@ -145,7 +148,7 @@ const DELAYS: Record<string, [spec: MetalLBSpec, values: Values, delays: string[
   'high availability without it, for the UDP flows': [
     { highAvailability: true, fastEndpointRemoval: false },
     { highAvailability: true, fastEndpointRemoval: { enabled: false } },
-    ['4s'],
+    [PAUSE],
   ],
   'fast endpoint removal alone': [{ fastEndpointRemoval: true }, { fastEndpointRemoval: ON }, []],
 }

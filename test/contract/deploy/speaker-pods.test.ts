@@ -1,4 +1,4 @@
-/** A speaker chooses its detection time by whether its Pod was written for upstream. These are the real Pods. */
+/** The installer tells our speakers' Pods from upstream's by the port of the heartbeats. These are the real Pods. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'

@@ -91,10 +91,10 @@ describe("the kustomization for upstream's manifests", needsUpstream(), () => {
 
   test('later runs turn high availability on, and leave the node agent out', async () => {
     const slow = await follow(upstream('native', '0.15.2'), '--switch --set highAvailability=false')
-    assert.match(JSON.stringify(speakerIn(slow.built)), /--failure-detection-time=4s/)
+    assert.doesNotMatch(JSON.stringify(speakerIn(slow.built)), /--keep-connections-port|--failure-detection-time/)
     const [, later = ''] = /install (--switch --set highAvailability=true.*) --context/.exec(slow.output) ?? []
     const fast = await follow(slow.built, later)
-    assert.match(JSON.stringify(speakerIn(fast.built)), /--keep-connections-port.*--failure-detection-time=400ms/)
+    assert.match(JSON.stringify(speakerIn(fast.built)), /--keep-connections-port/)
     assert.doesNotMatch(fast.output, /only the images/)
     const { built } = await follow(fast.built, '--set keepConnections.enabled=false --set avoidDeadNodes.enabled=false')
     assert.doesNotMatch(JSON.stringify(built.filter(isWorkload)), /return-path|--keep-connections-port/)

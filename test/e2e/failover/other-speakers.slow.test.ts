@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { sha256 } from '../../../src/adapters/system/hash.ts'
 import { winnerOf } from '../../../src/core/election/index.ts'
 import { parseAddress } from '../../../src/core/ip/index.ts'
@@ -107,6 +108,16 @@ function tests(commandOfOther: () => Promise<string[]>, { knowsDrain }: { knowsD
       }
       await untilAllAreMembers()
       await untilElectedAmong(NODES)
+    })
+
+  for (const flapping of ['node1', OTHER])
+    test(`after a short flap of ${flapping}, each address has one owner again`, async () => {
+      await lab.cut(flapping)
+      await sleep(2000)
+      await lab.heal()
+      await untilAllAreMembers()
+      await untilElectedAmong(NODES)
+      await assertServed()
     })
 
   test(`a drained node ${knowsDrain ? 'hands its addresses over' : 'keeps its addresses'}`, async () => {

@@ -20,7 +20,7 @@ export interface Options {
   readonly fastEndpointRemoval?: boolean
   /** `--endpoint-removal-delay`. Only the simulation sets it. */
   readonly removalDelayMs?: number
-  /** Only with real processes. */
+  /** In the simulation the node agents only say that they do. */
   readonly keepConnections?: boolean
   /** The remaining options are drawn only by the simulation. */
   readonly fastFailover?: boolean

@@ -16,6 +16,7 @@ import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subjec
 import { type Moment, throughout } from './moments.ts'
 import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
 import { endpointsRemoved, noDeadRoute } from './paths.ts'
+import { shortOutage } from './short-outage.ts'
 import { stops } from './stops.ts'
 
 function stableAddress({ moments }: Run): Judge {
@@ -262,6 +263,7 @@ export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: J
     ...(run.simulated && {
       'no-dead-route': each(routed, noDeadRoute),
       'endpoints-removed': each(spread, endpointsRemoved),
+      'short-outage': each(layer2, shortOutage),
     }),
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),

@@ -8,6 +8,8 @@ export interface WatchedService {
   readonly protocol: 'layer2' | 'bgp'
   readonly policy: 'Cluster' | 'Local'
   readonly addresses: readonly string[]
+  /** What a move takes from its clients, although connections are kept. Only in a simulation. */
+  readonly loses?: 'affinity' | 'UDP flows'
   /** A Service with policy Local and other Pods on the same address. The history has only its endpoints. */
   readonly sharer?: { readonly name: string; readonly isOlder: boolean }
 }

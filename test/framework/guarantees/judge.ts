@@ -30,6 +30,16 @@ export const holdDownMs = ({ options }: Run) => 1000 * MAX_HOLD_DOWN_FACTOR * op
 export const detectionMs = ({ options }: Run) => 1000 * (options.detectionSeconds ?? 0)
 export const settleMs = (run: Run) => boundMs('established') + holdDownMs(run)
 
+/**
+ * How much longer than the others an address stays with a silent node. Real node agents can stop keeping connections
+ * under faults, which the history does not show.
+ */
+export function pauseWaitMs({ options, simulated }: Run, service: WatchedService): number {
+  const isSetByFlag = options.fastFailover || options.detectionSeconds !== undefined
+  const losesNothing = simulated !== undefined && options.keepConnections && service.loses === undefined
+  return service.protocol === 'bgp' || isSetByFlag || losesNothing ? 0 : boundMs('pause-wait')
+}
+
 export function byNode<T>({ options }: Header, make: (node: string) => T): Record<string, T> {
   return Object.fromEntries(options.nodes.map(node => [node, make(node)]))
 }

@@ -3,7 +3,7 @@ import { ENDS_PROGRAMS, type Fault, type FaultKind, HARMLESS } from '../faults/k
 import { boundMs } from './bounds.ts'
 import { blocksChecks, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
 import { hasHeartbeats } from './history.ts'
-import { detectionMs, type Run, type Subject } from './judge.ts'
+import { detectionMs, pauseWaitMs, type Run, type Subject } from './judge.ts'
 import type { Moment } from './moments.ts'
 
 /** The bounds for a single fault in layer 2. */
@@ -12,8 +12,8 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
   reboot: 'served-crash',
   'node-removed': 'served-crash',
   'address-lost': 'served-crash',
-  'speaker-killed': 'served-crash',
-  'speaker-frozen': 'served-crash',
+  'speaker-killed': 'served-speaker',
+  'speaker-frozen': 'served-speaker',
   partition: 'served-partition',
   'one-way-loss': 'served-partition',
   rollout: 'served-planned',
@@ -27,6 +27,8 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
 
 /** After these, a node returns with all its programs. */
 const OF_NETWORK: readonly FaultKind[] = ['link-down', 'partition', 'one-way-loss', 'address-lost']
+/** After these, not even the node's kernel answers. */
+const SILENCING: readonly FaultKind[] = [...OF_NETWORK, 'reboot', 'node-removed']
 /** A node that is off, or has yet to join, takes no part in a failover. */
 const ABSENT: readonly FaultKind[] = ['reboot', 'node-removed', 'speaker-pending']
 
@@ -53,11 +55,13 @@ function failoverBoundMs(run: Run, { service }: Subject, first: Moment, last: Mo
   const isMeasurable = simulated !== undefined || service.policy === 'Local'
   if (single === undefined || !hasWitness || !isMeasurable)
     return boundMs('served') + detectionMs(run) + furtherLosses * boundMs('unconfirmed')
+  const isSilent = faultsIn([first]).some(({ kind }) => SILENCING.includes(kind))
+  const waitMs = isSilent || blocksChecks(run) ? pauseWaitMs(run, service) : 0
   // The others probe a silent node while the detection time runs.
   const singleMs =
     single === 'served-hang'
       ? Math.max(boundMs(single), boundMs('served-crash') + detectionMs(run))
-      : boundMs(single) + detectionMs(run)
+      : boundMs(single) + detectionMs(run) + waitMs
   const firewallMs = blocksChecks(run) ? boundMs('firewall') : 0
   // A node that boots before it is given up keeps its clients, which wait for kube-proxy.
   const bootsEarly = recent.some(

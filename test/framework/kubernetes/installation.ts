@@ -1,7 +1,9 @@
 /** Installations and configurations that several scenarios start from. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { type PodResource, pods } from '../../../src/api/index.ts'
 import { PLACEHOLDER_REGISTRY } from '../../../src/core/kubernetes/images.ts'
+import { saysConnectionsAreKept } from '../../../src/lab/index.ts'
 import { writeAllInOne } from '../../../tools/manifests/release.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { parseManifests } from '../deploy/manifests.ts'
@@ -13,6 +15,7 @@ import {
   apply,
   dir,
   emptyCluster,
+  kube,
   kubectl,
   NAMESPACE,
   plan,
@@ -94,6 +97,17 @@ export async function applyOnDelete(command: string): Promise<void> {
   )
   await apply(objects.map(object => JSON.stringify(object)).join('\n---\n'))
   await kubectl('rollout', 'status', '--timeout=5m', 'deployment/controller')
+}
+
+/** Until then, addresses wait out a pause as they do without high availability. */
+export async function untilConnectionsAreKept(namespace = NAMESPACE): Promise<void> {
+  const areKept = async () => {
+    const speakers = await kube.list(pods, { namespace, labelSelector: 'component=speaker' })
+    const logOf = ({ metadata }: PodResource) =>
+      kubectl('logs', '--namespace', namespace, metadata.name, '-c', 'speaker')
+    return (await Promise.all(speakers.map(logOf))).every(saysConnectionsAreKept)
+  }
+  await until(() => areKept().catch(() => false), 'the node agents to keep connections')
 }
 
 export async function imagesOf(component: string): Promise<string[]> {

@@ -66,7 +66,7 @@ for (const [knowledge, outageMs] of [
   ['has not noticed', 0],
 ] as const)
   test(`with --no-fail-back, a speaker that ${knowledge} the outage takes what nobody answers for`, async () => {
-    const trial = await Trial.start(3, { ...plainSetup(3, 100), noFailBack: true })
+    const trial = await Trial.start(3, { ...plainSetup(3, 100), noFailBack: true, keepConnections: true })
     await trial.during(QUIET_MS, 'node-drained', ['node2', 'node3'])
     await trial.world.run(1000)
     trial.fault('api-unreachable', ['node3'])

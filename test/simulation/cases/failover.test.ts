@@ -4,6 +4,8 @@ import { test } from 'node:test'
 import { STARTING } from '../../../src/control/speaker/lifecycle/conduct.ts'
 import { QUIET_MS, Trial } from './trial.ts'
 
+const ALL_AT_ONCE = ['--failure-detection-time=400ms']
+
 for (const [count, fastFailover, limitMs] of [
   [3, false, 420],
   [20, false, 420],
@@ -218,7 +220,7 @@ test('clients leave a node whose programs have restarted at once, and whose spea
 
 test('speakers that reach a node only through another one learn that it is in a minority', async () => {
   for (let seed = 1; seed <= 4; seed++) {
-    const trial = await Trial.start(7, { requireMajority: true, seed })
+    const trial = await Trial.start(7, { requireMajority: true, seed, keepConnections: false, flags: ALL_AT_ONCE })
     const node = trial.owners[0]!
     trial.fault('partition', [node], trial.except(node).slice(1))
     await trial.world.run(2000)

@@ -20,11 +20,26 @@ async function clientsLeave(trial: Trial, kind: 'reboot' | 'node-hangs', withinM
   await trial.within(withinMs, () => !trial.used.includes(node))
 }
 
-for (const [name, options] of Object.entries({ defaults: DEFAULT_OPTIONS, 'high availability': HIGH_AVAILABILITY }))
+// The stall looks like a pause. An address that waits out a pause has no interim owner, who would ask by ARP.
+for (const [name, options, ms] of [
+  ['defaults', DEFAULT_OPTIONS, 3500],
+  ['high availability', HIGH_AVAILABILITY, 4500],
+] as const)
   for (const count of [2, 3])
-    test(`clients stay while one of ${count} speakers stalls for 4.5 s, with ${name}`, async () => {
-      await clientsStayInStall(await Trial.start(count, { ...options, ...FIREWALL }), 4500)
+    test(`clients stay while one of ${count} speakers stalls for ${ms / 1000} s, with ${name}`, async () => {
+      await clientsStayInStall(await Trial.start(count, { ...options, ...FIREWALL }), ms)
     })
+
+test('clients stay with a killed speaker whose next process starts late in the wait', async () => {
+  const trial = await Trial.start(3, { ...DEFAULT_OPTIONS, ...FIREWALL })
+  const before = trial.used.join()
+  const stay = () => trial.used.join() === before
+  const restart = trial.fault('speaker-killed', ['node1'])
+  await trial.throughout(2600, stay)
+  restart()
+  trial.machine('node1').startSpeaker()
+  await trial.throughout(10_000, stay)
+})
 
 test('clients leave a dead node within 2 s, because it answers no ARP', async () => {
   await clientsLeave(await Trial.start(3, FIREWALL), 'reboot', 2000)

@@ -69,7 +69,7 @@ test('clients leave a node whose only Pod is terminating, while that still serve
 })
 
 test('balanced placement stays even while nodes die', async () => {
-  const trial = await Trial.start(6, { ...plainSetup(6, 60), balancedPlacement: true })
+  const trial = await Trial.start(6, { ...plainSetup(6, 60), balancedPlacement: true, keepConnections: true })
   for (const dead of [1, 2, 3]) {
     trial.fault('reboot', [`node${dead}`])
     const alive = trial.nodes.slice(dead)

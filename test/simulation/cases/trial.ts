@@ -24,8 +24,9 @@ export class Trial extends Cluster {
   readonly #logged: unknown[] = []
   #faults = 0
 
+  /** Connections are kept unless the change says otherwise, so that addresses leave a silent node at once. */
   static async start(nodes: number, change: Partial<Setup> = {}): Promise<Trial> {
-    const trial = new Trial({ ...plainSetup(nodes), ...change })
+    const trial = new Trial({ ...plainSetup(nodes), keepConnections: true, ...change })
     trial.world.onLog = (_, { event }) => trial.#logged.push(event)
     await trial.world.run(QUIET_MS + 1000 * trial.world.setup.holdDownSeconds)
     assert.ok(trial.isAmong(trial.nodes), trial.owners.join(' '))

@@ -86,7 +86,7 @@ export function appPod(app: string, nodeName: string, ready: boolean): PodResour
 }
 
 export function serviceObject(
-  { name, app, policy, addresses, annotations, created }: ServicePlan,
+  { name, app, policy, addresses, annotations, created, loses }: ServicePlan,
   index: number,
 ): ServiceResource {
   return {
@@ -94,6 +94,8 @@ export function serviceObject(
     spec: {
       type: 'LoadBalancer',
       selector: { app },
+      ports: [{ protocol: loses === 'UDP flows' ? 'UDP' : 'TCP', port: 443 }],
+      sessionAffinity: loses === 'affinity' ? 'ClientIP' : 'None',
       externalTrafficPolicy: policy,
       healthCheckNodePort: policy === 'Local' ? FIRST_NODE_PORT + index : undefined,
     },

@@ -94,10 +94,10 @@ export class Machine {
     const canStart =
       this.#controlPlane.hearsKubelet(this.name) && !faults.hit(this.name, 'speaker-pending', 'speaker-killed')
     this.#startMs = canStart ? (this.#startMs ?? now + dice.milliseconds(0.2, 3)) : undefined
-    if (now >= (this.#startMs ?? Infinity)) this.#start()
+    if (now >= (this.#startMs ?? Infinity)) this.startSpeaker()
   }
 
-  #start(): void {
+  startSpeaker(): void {
     const world = this.#world
     const { name: node, kubeProxy, flags } = this
     const process = new Process(world.scheduler, world.dice, {

@@ -4,6 +4,8 @@ import { parseFlags } from '../../../src/apps/flags.ts'
 import { composeSpeaker, type Speaker } from '../../../src/apps/speaker/compose.ts'
 import { deadNodes } from '../../../src/apps/speaker/features/dead-nodes.ts'
 import { forwardingCheck } from '../../../src/apps/speaker/features/forwarding.ts'
+import type { SpeakerContext } from '../../../src/apps/speaker/features/index.ts'
+import { agentKeeping } from '../../../src/apps/speaker/features/node-agent.ts'
 import { statuses } from '../../../src/apps/speaker/features/statuses.ts'
 import { speakerFlags as flagSpecs, readDuration, type SpeakerFlags } from '../../../src/apps/speaker/flags.ts'
 import type { Host } from '../../../src/apps/speaker/platform.ts'
@@ -21,6 +23,7 @@ import type { Process } from '../process.ts'
 import { UNOBSERVED, type World } from '../world.ts'
 import type { KubeProxy } from './kube-proxy.ts'
 import { Layer2Thread } from './layer2-thread.ts'
+import { connectToAgent } from './node-agent.ts'
 
 export interface SpeakerSurroundings {
   readonly world: World
@@ -48,7 +51,7 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   const { world, node, podUid, process, api, portProbe } = surroundings
   const flags = flagsOf(surroundings)
   const common = { ...UNOBSERVED, namespace: NAMESPACE, clock: process, random: world.dice, log: world.logOf(node) }
-  const streams = streamsOf(surroundings)
+  const streams = streamsOf(surroundings, flags['node-agent-port'])
   let heartbeats: SimulatedHeartbeats | undefined
   let thread: Layer2Thread | undefined
   const host: Host = {
@@ -76,11 +79,17 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   }
   // Status objects decide nothing, unless the controller makes its records of them.
   const features = [deadNodes, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
-  const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker', lacksHeartbeatPort: false }
+  if (world.setup.keepConnections) features.push(askingTheAgent)
+  const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker' }
   const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context =>
     features.map(feature => feature(context)),
   )
   return { tasks: ours.tasks, thread: thread!, ours }
+}
+
+/** Only this feature gets the flag, because the other parts would wait for the agent's rules. */
+function askingTheAgent(context: SpeakerContext) {
+  return agentKeeping({ ...context, flags: { ...context.flags, 'keep-connections-port': 7948 } })
 }
 
 function flagsOf({ world: { setup }, node, flags }: SpeakerSurroundings): SpeakerFlags {
@@ -90,12 +99,14 @@ function flagsOf({ world: { setup }, node, flags }: SpeakerSurroundings): Speake
   return parsed.flags
 }
 
-function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings): StreamPort {
+function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings, agentPort: number): StreamPort {
   const { connect, listen } = world.network.streams(process, addressOf(node))
   return {
     listen,
-    connect: (target, events) =>
-      target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events),
+    connect(target, events) {
+      if (target.port === agentPort) return connectToAgent(process, world.agentProblems.get(node), target, events)
+      return target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events)
+    },
     sourceFor: () => parseAddress(addressOf(node)),
   }
 }

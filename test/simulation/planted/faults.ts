@@ -31,6 +31,13 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     during: ['pods-move'],
   },
   {
+    name: 'a link flap moves an address whose connections are not kept',
+    file: 'core/announcement/failover-time.ts',
+    change: ['if (node === undefined) return undefined', 'return undefined'],
+    breaks: 'short-outage',
+    during: ['link-down'],
+  },
+  {
     name: 'a minority keeps announcing',
     file: 'core/announcement/layer2.ts',
     change: ['const announces = wins && veto === undefined', 'const announces = wins'],

@@ -2,6 +2,7 @@
 
 import { style, table } from '../../../adapters/system/terminal.ts'
 import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announcement/index.ts'
+import { MAX_PAUSE_MS } from '../../../core/announcement/index.ts'
 import { groupBy } from '../../../core/collections/sets.ts'
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
@@ -81,13 +82,14 @@ function explainedText(explained: Explained, forecast: Forecast | undefined): st
 
 function forecastLines({ summary, services: [row] }: Forecast): string[] {
   if (row === undefined) return [`If a node dies: ${summary}`]
-  const { node, fails, outage, cause, fix } = row
+  const { node, fails, outage, cause, fix, whyAddressWaits } = row
   if (node === undefined) return [`If a node dies: not known, because ${cause}`]
   return [
     `If a node dies: at worst ${node}, and then ${fails} new connections fail`,
     `  Outage: ${outage}`,
     `  Cause: ${cause}`,
     ...(fix === undefined ? [] : [`  To shorten it: ${fix}`]),
+    ...(whyAddressWaits ? [`  Its address stays ${MAX_PAUSE_MS / 1000} s with a silent node: ${whyAddressWaits}`] : []),
     `  ${sentence(NOT_COVERED)}.`,
   ]
 }

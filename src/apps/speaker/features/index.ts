@@ -4,7 +4,7 @@ import { dhcp } from './dhcp.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 import { forwardingCheck } from './forwarding.ts'
 import { linkPrefixes } from './link-prefix.ts'
-import { agentNotices, agentProblems } from './node-agent.ts'
+import { agentKeeping, agentNotices, agentProblems } from './node-agent.ts'
 import { otherHosts } from './other-hosts.ts'
 import { peerCount } from './peer-count.ts'
 import { probe } from './probe.ts'
@@ -18,6 +18,7 @@ export const FEATURES: readonly ((context: SpeakerContext & { readonly kube: Kub
   deadNodes,
   agentNotices,
   agentProblems,
+  agentKeeping,
   forwardingCheck,
   dhcp,
   linkPrefixes,

@@ -1,8 +1,8 @@
-/** What the speaker does for the node agent: it names dead nodes to it, and reports its problems. */
+/** What the speaker does for the node agent: it names dead nodes to it, and reports its problems and its state. */
 import { AGENT_PROBLEMS_ANNOTATION } from '../../../api/index.ts'
 import { httpGet } from '../../../control/shared/data-plane/index.ts'
 import { AgentNotifier } from '../../../control/shared/node-verdict/index.ts'
-import { AgentProblems } from '../../../control/speaker/forwarding/index.ts'
+import { AgentProblems, KeepingCheck } from '../../../control/speaker/forwarding/index.ts'
 import { checkPort } from '../../daemon.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
@@ -40,4 +40,11 @@ export function agentProblems({ node, flags, host, annotations, metrics, clock }
   if (port === 0) return {}
   const get = httpGet(host.streams, clock)
   return { tasks: { afterConfig: [new AgentProblems({ node, port, get, publish, metrics, clock })] } }
+}
+
+export function agentKeeping({ flags, host, membership, clock, log }: SpeakerContext): SpeakerFeature {
+  const port = flags['node-agent-port']
+  if (port === 0 || flags['keep-connections-port'] === 0) return {}
+  const get = httpGet(host.streams, clock)
+  return { tasks: { beforeAnnouncing: [new KeepingCheck({ port, get, membership, clock, log })] } }
 }

@@ -22,7 +22,7 @@ const LINK = {
 }
 
 /** An agent that has run for 20 s, and whose calls until then are forgotten. It hears its own broadcasts. */
-async function idleAgent() {
+async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
   const clock = new FakeClock()
   const events = new Listeners<PassingEvent>()
   const kernel = {
@@ -52,7 +52,7 @@ async function idleAgent() {
   const interfaces = new FakeInterfaces()
   interfaces.set({ ...LINK, carrier: true } as never)
   const verdictChanges = new Listeners()
-  const problems = { update: mock.fn((_current: { code: string }[]) => {}) }
+  const problems = { current: [] as object[], update: mock.fn((_current: { code: string }[]) => {}) }
   const agent = new KeepConnections({
     clock,
     kernel,
@@ -63,7 +63,7 @@ async function idleAgent() {
     services: kube.informer(services),
     nodes: kube.informer(nodes),
     network: { setting: () => '1' },
-    dataPlane: { current: () => ({ kind: 'netfilter' }) },
+    dataPlane: { current: () => dataPlane },
     metrics: { gauge: () => ({ set: () => {} }) },
     problems,
   } as never)
@@ -84,6 +84,21 @@ test('an idle agent wakes only to renew its lease, and writes no rule and decode
   assert.deepEqual([kernel.install.mock.callCount(), kernel.held.mock.callCount()], [0, 0])
   assert.equal(timers.mock.callCount(), 2)
   assert.ok(hasSent('renewal'))
+})
+
+test('an agent says that it keeps connections only when it has heard another one, and has no problem', async () => {
+  const { agent, arrivals, problems } = await idleAgent()
+  assert.match(agent.whyNotKeeping()!, /eth0 \(ipv4\): no broadcast of another node agent/)
+  arrivals.notify({ data: headerOf('request'), from: '192.0.2.2' })
+  assert.equal(agent.whyNotKeeping(), undefined)
+  problems.current = [{ message: 'the port is blocked' }]
+  assert.equal(agent.whyNotKeeping(), 'the port is blocked')
+})
+
+test("with Calico's eBPF data plane, an agent never says that it keeps connections", async () => {
+  const { agent, arrivals } = await idleAgent({ kind: 'replaced', cni: 'Calico' })
+  arrivals.notify({ data: headerOf('request'), from: '192.0.2.2' })
+  assert.match(agent.whyNotKeeping()!, /Calico can drop passed packets/)
 })
 
 test('an idle agent claims the address of a first connection at once', async () => {

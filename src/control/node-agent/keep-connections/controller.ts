@@ -25,7 +25,7 @@ import { kernelProblem } from '../problems.ts'
 import { FirewallCheck } from './firewall-check.ts'
 import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
-import { type Problem, problemsOf, whyOff } from './problems.ts'
+import { type Problem, problemsOf, whyOff, whyUnproven } from './problems.ts'
 import { SilentHolders } from './silent-holders.ts'
 import { type Counts, spacedByCost } from './spaced-count.ts'
 import { answerQuery } from './without-rules.ts'
@@ -127,6 +127,14 @@ export class KeepConnections implements Task {
 
   ready(): true | string {
     return this.#hasFailed || this.#ticks > this.#leaseTick || 'the claims of other nodes are not known yet'
+  }
+
+  /** Undefined if connections are kept. The speakers then let addresses leave a silent node sooner. */
+  whyNotKeeping(): string | undefined {
+    const [problem] = this.#options.problems.current
+    if (problem !== undefined) return problem.message
+    if (this.#ticks <= this.#leaseTick) return 'connections are not kept yet, because the node agent is starting'
+    return whyUnproven(this.#dataPlane, this.#links.all, [...this.#addresses.values()])
   }
 
   /** The number of clients' open connections through this node, by Service address. Rejects if it is not known. */

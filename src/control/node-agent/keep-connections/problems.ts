@@ -1,5 +1,5 @@
 /** Where connections cannot be kept, and why. */
-import { formatAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isInSubnet } from '../../../core/ip/index.ts'
 import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
 import type { Reason } from '../../../core/reasons/reason.ts'
 import { shortList } from '../../../core/text/words.ts'
@@ -30,6 +30,27 @@ export function whyOff(dataPlane: DataPlane, network: Pick<NodeNetwork, 'setting
   }
 }
 
+/** Why the node cannot be sure to keep connections, although it has found no problem to warn of. */
+export function whyUnproven(
+  { cni }: DataPlane,
+  links: readonly Link[],
+  addresses: readonly Address[],
+): string | undefined {
+  // A host endpoint of Calico drops passed packets in its eBPF programs. The probes do not show that, because they are
+  // not packets of a TCP connection.
+  if (hasQuirk(cni, 'hidesConnections')) return `connections may not be kept: ${cni} can drop passed packets unseen`
+  // The network may drop broadcasts. But the node may also be the only one on the link, which is no problem.
+  const unheard = links.filter(({ holders }) => !holders.hearsNeighbor)
+  const facesClients = ({ device, own, holders }: Link) =>
+    holders.hasClaims || addresses.some(address => address.family === own.family && isInSubnet(address, device))
+  const link = unheard.length === links.length ? unheard[0] : unheard.find(facesClients)
+  return link && `connections are not kept on ${nameOf(link)}: no broadcast of another node agent has arrived there`
+}
+
+function nameOf({ device, own }: Link): string {
+  return `${device.name} (${own.family})`
+}
+
 export function* problemsOf(dataPlane: DataPlane, links: readonly Link[], port: number): Iterable<Problem> {
   const loss = dataPlane.kind === 'unknown' ? 'connections may not be kept' : 'connections are not kept'
   const unsupported = dataPlaneProblem(dataPlane, loss)
@@ -40,8 +61,9 @@ export function* problemsOf(dataPlane: DataPlane, links: readonly Link[], port: 
   for (const link of links) yield* linkProblems(link, port, dataPlane)
 }
 
-function* linkProblems({ device, own, holders }: Link, port: number, { cni }: DataPlane): Iterable<Problem> {
-  const where = `${device.name} (${own.family})`
+function* linkProblems(link: Link, port: number, { cni }: DataPlane): Iterable<Problem> {
+  const { device, holders } = link
+  const where = nameOf(link)
   const hearsNothing = holders.hearsNothing && device.carrier
   const shouldHearItself = !hasQuirk(cni, 'dropsOwnBroadcasts')
   // Without its own broadcasts, a node cannot test its firewall. But if it sends claims, the others should do so too.

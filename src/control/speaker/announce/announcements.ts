@@ -1,6 +1,7 @@
 import {
   type Admitted,
   type Announcement,
+  type ClusterState,
   type Dependency,
   diffAnnouncement,
   INDEPENDENT,
@@ -52,9 +53,11 @@ export class Announcements {
     return new Set(this.#protocols.flatMap(({ current }) => [...current.keys()]))
   }
 
-  /** Services for which this node is the next in the election, and whose owner is no longer a member. */
-  orphans(members: ReadonlySet<string> | undefined): string[] {
-    return [...this.#standby.keys()].filter(key => members?.has(this.#standby.get(key)!.owner) === false)
+  /** Services for which this node is the next in the election, and whose owner no longer keeps them. */
+  orphans({ members, silentNodes }: ClusterState): string[] {
+    const isOrphan = ({ owner, waitsOutPause }: Standby) =>
+      members?.has(owner) === false && !(waitsOutPause && silentNodes?.has(owner))
+    return [...this.#standby.keys()].filter(key => isOrphan(this.#standby.get(key)!))
   }
 
   /** Announces an orphan by layer 2, as it was decided while its owner lived. */

@@ -140,9 +140,10 @@ export class Passes {
     for (const key of affected) this.#outdated.add(key)
   }
 
-  #takeOverOrphans({ members, minorities, absentSpeakers }: ClusterState): number {
+  #takeOverOrphans(state: ClusterState): number {
+    const { minorities, absentSpeakers } = state
     const { announcements } = this.#parts
-    const orphans = announcements.orphans(members)
+    const orphans = announcements.orphans(state)
     if (orphans.length === 0) return 0
     // The prepared announcements are right only for a crash. A node in a minority must take over nothing, and the
     // clients of a node that has lost only its speaker must stay there. Both cases need a new decision.

@@ -24,6 +24,7 @@ import {
 } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
+import type { VerdictSource } from '../../shared/node-verdict/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
 import type { ForwardingCheck } from '../forwarding/index.ts'
@@ -36,6 +37,7 @@ import { Passes, type PassOptions } from './passes.ts'
 import { RecentChanges } from './recent-changes.ts'
 import { Report, type ReportOptions } from './report.ts'
 import { ServiceIndex } from './service-index.ts'
+import { SilentNodes } from './silent-nodes.ts'
 import { speakerView, verdictOf } from './view.ts'
 
 export interface SpeakerOptions extends ReportOptions, PassOptions {
@@ -44,6 +46,7 @@ export interface SpeakerOptions extends ReportOptions, PassOptions {
   readonly nodes: Informer<NodeResource>
   readonly membership: ElectionInputs & FailureDetector & Joining
   readonly lifecycle: Lifecycle
+  readonly verdicts: VerdictSource
   /** Absent if the node is not checked. It must have been started before. */
   readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
   /** Absent: every address in a status counts as leased. */
@@ -68,6 +71,7 @@ export class SpeakerController implements Task {
   readonly #nodes = new NodeIndex()
   readonly #recentChanges: RecentChanges
   readonly #lostNodes: LostNodes
+  readonly #silentNodes: SilentNodes
   readonly #announcements: Announcements
   readonly #passes: Passes
   readonly #report: Report
@@ -102,6 +106,7 @@ export class SpeakerController implements Task {
     })
     this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
     this.#lostNodes = new LostNodes(options.membership, clock, () => this.#clusterChanged())
+    this.#silentNodes = new SilentNodes(options.membership, options.verdicts, () => this.#clusterChanged())
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
       this.#resolveLoaded = resolve
@@ -144,6 +149,7 @@ export class SpeakerController implements Task {
     this.#recentChanges.stop()
     await this.#queue.stop()
     this.#lostNodes.stop()
+    this.#silentNodes.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
 
@@ -319,6 +325,7 @@ export class SpeakerController implements Task {
       nodeWithoutApi: lifecycle.conduct.isolation.fromApi ? this.#options.node : undefined,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
+      silentNodes: this.#silentNodes.read(),
       lostNodes: this.#lostNodes.read(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
       endpointsOf: service => this.#endpoints.endpointsOf(service),

@@ -1,5 +1,6 @@
 export { AgentProblems } from './agent-problems.ts'
 export { CHECK_INTERVAL_MS, ForwardingCheck } from './check.ts'
+export { KeepingCheck } from './keeping.ts'
 export { healthProblem, primaryAddress } from './kube-proxy.ts'
 export { passingCheck } from './passing.ts'
 export { GRACE_MS } from './verdict.ts'

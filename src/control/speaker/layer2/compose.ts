@@ -23,7 +23,6 @@ import type { LinkOptions } from './local-links.ts'
 import { PendingGratuitous } from './pending-gratuitous.ts'
 import { Layer2Protocol } from './protocol.ts'
 import { Reclaims } from './reclaims.ts'
-import { ShortOutages } from './short-outages.ts'
 import { UnansweredAddresses } from './unanswered.ts'
 import { Yielding } from './yielding.ts'
 
@@ -38,8 +37,6 @@ export interface Layer2SideOptions extends LinkOptions {
   readonly watches: Watches
   /** `--quiet-takeover`. */
   readonly quietMs: number
-  /** `--failure-detection-time`. */
-  readonly detectionMs: number
   readonly keepsConnections: boolean
   readonly repliesWithPreviousMac: boolean
   readonly recorder: EventRecorder
@@ -81,7 +78,6 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
     elections: new ElectionEvents({ ...parts, macsOf }),
     reclaims: new Reclaims(parts),
     unanswered: new UnansweredAddresses(parts),
-    shortOutages: keepsConnections ? undefined : new ShortOutages(parts),
   })
   const conflicts = new ConflictWatch({ ...parts, layer2 })
   const release: Task = {

@@ -24,7 +24,6 @@ import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
 import type { PendingGratuitous } from './pending-gratuitous.ts'
 import type { Reclaims } from './reclaims.ts'
 import { answers, roleOf } from './role.ts'
-import type { ShortOutages } from './short-outages.ts'
 import type { UnansweredAddresses } from './unanswered.ts'
 import type { Yielding } from './yielding.ts'
 
@@ -43,8 +42,6 @@ export interface Layer2Options extends LinkOptions {
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
   /** Finds addresses that nobody answers for while this speaker cannot reach the API server. */
   readonly unanswered: UnansweredAddresses
-  /** Warns when a short outage has broken connections. Absent if the node agent keeps them. */
-  readonly shortOutages: ShortOutages | undefined
 }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
@@ -88,7 +85,6 @@ export class Layer2Protocol implements AnnounceProtocol {
     this.#members = state.members
     this.#pause(this.#pausedAfterPass)
     this.#options.reclaims.finish(state)
-    this.#options.shortOutages?.follow(state)
   }
 
   #pause(paused: ReadonlySet<string>): void {
@@ -124,12 +120,12 @@ export class Layer2Protocol implements AnnounceProtocol {
       reclaims.forget(key)
       elections.lost(admitted, state, { hasOwner: decision.hasOwner, wasAnnounced: this.#announced.has(key) })
       if (decision.hasOwner) this.#elsewhere.notify(key)
+      if (decision.code === 'ownerMayBePausing') clients.report.addWait(decision.reasons()[0])
       if (isStaying(clients.of(key))) return { ...decision, dependsOn: 'all' }
-      const owner = decision.standbyFor
-      if (owner === undefined) return decision
+      if (decision.standbyFor === undefined) return decision
       // This node is next in the election. It prepares its announcement now, so that a failover needs no election.
       const announcement = this.#announcementOf(admitted, { ...decision, announces: true }, local)
-      return { ...decision, standby: { owner, announcement } }
+      return { ...decision, standby: { ...decision.standbyFor, announcement } }
     }
 
     return {

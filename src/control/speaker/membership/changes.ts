@@ -66,6 +66,7 @@ function eventsOfOthers(before: View, after: View, self: string): MemberEvent[] 
     ...onlyIn(before.held, after.held),
     ...onlyIn(after.held, before.held),
     ...changedKeys(before.absentSpeakers, after.absentSpeakers),
+    ...changedKeys(before.silences, after.silences),
   ])
   for (const node of [...joined, ...left, self]) updated.delete(node)
   return [

@@ -1,4 +1,4 @@
-import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
+import type { Minority, NodeReport, SilentNode } from '../../../core/announcement/index.ts'
 import { Listeners } from '../../../core/collections/listeners.ts'
 import { type Address, type Mac, parseAddress } from '../../../core/ip/index.ts'
 import type {
@@ -36,6 +36,7 @@ export interface CombinedOptions {
   readonly trustMs: number
   /** How long a node whose speaker is absent is remembered; default 0, not at all. */
   readonly absenceMs?: number
+  readonly pauseWaitMs?: Known['pauseWaitMs']
   /** Absent if a minority may announce. */
   readonly majority?: Majority
   readonly clock: Clock
@@ -140,9 +141,15 @@ export class CombinedMembership implements Membership, Task {
     return this.#overdue.add(listener)
   }
 
-  overdueAddresses(): Address[] {
-    const { overdue, listed } = this.#view.current()
-    return [...overdue].flatMap(node => parseAddress(listed.get(node)?.address ?? '') ?? [])
+  /** The addresses of the speakers that are silent, and may only be pausing. */
+  silentAddresses(): Address[] {
+    const { overdue, missedSinceMs, silences, listed } = this.#view.current()
+    const members = [...new Set([...overdue, ...missedSinceMs.keys()])].flatMap(node => listed.get(node) ?? [])
+    return [...members, ...silences.values()].flatMap(({ address }) => parseAddress(address) ?? [])
+  }
+
+  silentNodes(): ReadonlyMap<string, SilentNode> {
+    return new Map([...this.#view.current().silences].map(([node, { last }]) => [node, last]))
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {
@@ -213,6 +220,10 @@ export class CombinedMembership implements Membership, Task {
     if (this.#own.setAddresses(addresses)) this.#view.ownReportChanged()
   }
 
+  publishKeeping(keepsConnections: boolean): void {
+    if (this.#own.setKeeping(keepsConnections)) this.#view.ownReportChanged()
+  }
+
   peers(): PeerFacts {
     return this.#view.current().peers
   }
@@ -269,7 +280,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   #gather(): Known {
-    const { memberlist, majority, node: self, clock, trustMs, absenceMs = 0 } = this.#options
+    const { memberlist, majority, node: self, clock, trustMs, absenceMs = 0, pauseWaitMs } = this.#options
     return {
       self,
       own: this.#own.current,
@@ -281,6 +292,7 @@ export class CombinedMembership implements Membership, Task {
       nowMs: clock.monotonic(),
       trustMs,
       absenceMs,
+      pauseWaitMs,
     }
   }
 

@@ -5,7 +5,7 @@ import { type Address, formatAddress, parseAddress } from '../../../core/ip/inde
 import { anInterface, FakeInterfaces } from '../../../testing/speaker/fake-speaker.ts'
 import { NeighborRefresh } from './index.ts'
 
-test('when its carrier is back, a link asks for the overdue speakers in its subnet until they answer', async () => {
+test('when its carrier is back, a link asks for the silent speakers in its subnet until they answer', async () => {
   const scans: string[] = []
   const links = Object.assign(new FakeInterfaces(), {
     async findUnanswered(addresses: readonly Address[], link: number) {
@@ -13,8 +13,8 @@ test('when its carrier is back, a link asks for the overdue speakers in its subn
       return addresses.filter(address => formatAddress(address) === '10.0.0.3')
     },
   })
-  const overdue = () => ['10.0.0.2', '10.0.0.3', '10.9.0.4'].map(ip => parseAddress(ip)!)
-  new NeighborRefresh({ links, overdue }).start()
+  const silent = () => ['10.0.0.2', '10.0.0.3', '10.9.0.4'].map(ip => parseAddress(ip)!)
+  new NeighborRefresh({ links, silent }).start()
   const addresses = [{ address: parseAddress('10.0.0.1')!, length: 24 }]
   for (const carrier of [true, false, true, true]) links.set(anInterface('eth0', { index: 7, addresses, carrier }))
   await nextTurn()

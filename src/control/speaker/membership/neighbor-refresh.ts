@@ -1,15 +1,15 @@
 /**
  * Linux empties its neighbor cache when a link loses its carrier, and then asks for each host once a second. After a
- * flap, heartbeats would wait for the next of these requests, and use up a second of `--failure-detection-time`. So the
- * speaker asks at once, and the kernel learns from the replies.
+ * flap, heartbeats would wait for the next of these requests, and use up a second of the time for which the others
+ * wait. So the speaker asks at once, and the kernel learns from the replies.
  */
 import { type Address, isInSubnet } from '../../../core/ip/index.ts'
 import type { AddressScans, Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'
 
 export interface NeighborRefreshOptions {
   readonly links: Interfaces & AddressScans
-  /** The addresses of the speakers that are silent, and still count. */
-  readonly overdue: () => readonly Address[]
+  /** The addresses of the speakers that are silent, and may only be pausing. */
+  readonly silent: () => readonly Address[]
 }
 
 /** A scan takes 0.1 s. The switch port may begin to forward a little after the carrier is back. */
@@ -41,8 +41,8 @@ export class NeighborRefresh implements Task {
   }
 
   async #ask(link: NetworkInterface): Promise<void> {
-    const { links, overdue } = this.#options
-    let unanswered: readonly Address[] = overdue().filter(address => isInSubnet(address, link))
+    const { links, silent } = this.#options
+    let unanswered: readonly Address[] = silent().filter(address => isInSubnet(address, link))
     for (let count = 0; count < MAX_SCANS && unanswered.length > 0; count++)
       unanswered = await links.findUnanswered(unanswered, link.index)
   }

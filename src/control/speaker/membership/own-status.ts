@@ -14,6 +14,7 @@ export class OwnStatus {
   #subnets: readonly string[] | undefined
   #withoutNdp: readonly string[] = []
   #addresses: readonly string[] = []
+  #keepsConnections = false
 
   constructor(memberlist: MemberlistMembership, heartbeats: Heartbeats | undefined) {
     this.#memberlist = memberlist
@@ -56,12 +57,24 @@ export class OwnStatus {
     return this.#publishHealth()
   }
 
+  /** Returns whether anything new was published. */
+  setKeeping(keepsConnections: boolean): boolean {
+    this.#keepsConnections = keepsConnections
+    return this.#publishHealth()
+  }
+
   #publishHealth(): boolean {
     const published = [UNNAMED_LINKS, ...(this.#interfaces ?? [])]
     const withoutNdp = published.filter(name => this.#withoutNdp.includes(name)).map(linkTag)
     const { interfaces, report } = fitHealth({
       interfaces: this.#interfaces,
-      report: this.#report && { ...this.#report, subnets: this.#subnets, addresses: this.#addresses, withoutNdp },
+      report: this.#report && {
+        ...this.#report,
+        subnets: this.#subnets,
+        addresses: this.#addresses,
+        withoutNdp,
+        ...(this.#keepsConnections && { keepsConnections: true }),
+      },
     })
     const before = this.#status
     if (interfaces?.join('/') === before.interfaces?.join('/') && sameReport(report, before.report)) return false

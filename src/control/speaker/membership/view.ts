@@ -5,10 +5,11 @@ import type { Mac } from '../../../core/ip/index.ts'
 import type { Departure, DirectEvidence, PeerFacts, SpeakerLiveness, SpeakerStatus } from '../../../ports/index.ts'
 import { absences, departuresOf, FIRST_CHECK_MS, pendingReturns } from './absences.ts'
 import type { Majority } from './majority.ts'
-import { type HealthSources, healthOf, type MemberHealth } from './member-health.ts'
+import { healthOf, type MemberHealth } from './member-health.ts'
 import { combine, counted, heldOf, type MemberStatus, reviewMs } from './member-status.ts'
 import type { ListedMember } from './memberlist.ts'
 import { ALONE, peerFactsOf } from './peer-facts.ts'
+import { isRestarting, SILENCE_REVIEW_MS, type SilenceSources, type Silences, silencesOf } from './silences.ts'
 import { keepMap, keepSet } from './unchanged.ts'
 
 /** What memberlist and heartbeats say about the other speakers. */
@@ -22,14 +23,12 @@ export interface Observations {
 }
 
 /** Everything from which a view is computed, apart from the previous view. */
-export interface Known extends Observations, HealthSources {
+export interface Known extends Observations, SilenceSources {
   readonly own: SpeakerStatus
   /** How many other speakers have a Pod with an address. */
   readonly discoveredOthers?: number
   readonly areProbesFailing?: boolean
   readonly answeredMs?: ReadonlyMap<string, number>
-  /** Monotonic. */
-  readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
   readonly trustMs: number
   /** How long nodes whose speaker is absent are remembered. */
@@ -38,7 +37,9 @@ export interface Known extends Observations, HealthSources {
   readonly majority?: Pick<Majority, 'minority'> | undefined
 }
 
-export interface View extends MemberHealth {
+export interface View extends MemberHealth, Silences {
+  /** Monotonic. */
+  readonly computedMs: number
   readonly listed: ReadonlyMap<string, ListedMember>
   readonly statuses: ReadonlyMap<string, MemberStatus>
   /** Nodes that count in elections. */
@@ -68,6 +69,7 @@ const MAJORITY_NEWS_MS = 1000
 export function firstView(self: string): View {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
   return {
+    computedMs: -Infinity,
     listed: new Map(),
     statuses,
     members: counted(statuses),
@@ -77,6 +79,8 @@ export function firstView(self: string): View {
     held: new Set(),
     absentSpeakers: new Map(),
     pendingReturns: new Map(),
+    missedSinceMs: new Map(),
+    silences: new Map(),
     expected: new Set(),
     peers: ALONE,
   }
@@ -100,9 +104,13 @@ export function viewOf(known: Known, before: View): View {
     nowMs,
     limitMs: absenceMs,
   })
+  // Behind a firewall, only the next speaker shows that the node has run all along. The quiet takeover begins then.
+  const restarting = [...before.silences.keys()].filter(node => stopped.has(node) && isRestarting(node, known))
+  for (const node of restarting) stopped.set(node, nowMs)
   const minority = majority?.minority(statuses)
   const ignoresHeldUntilMs = ignoresHeldUntil(nowMs, minority, before)
   return {
+    computedMs: nowMs,
     listed,
     statuses,
     members,
@@ -111,6 +119,7 @@ export function viewOf(known: Known, before: View): View {
     held: keepSet(before.held, ignoresHeldUntilMs === undefined ? heldOf(listed, direct) : new Set()),
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
     pendingReturns: pending,
+    ...silencesOf(known, { members, statuses, left: departures.left }, before),
     expected: expectedOf(known, members, before.expected),
     minority,
     ignoresHeldUntilMs,
@@ -154,6 +163,7 @@ export function livenessOf(node: string, { members, statuses, expected, overdue 
 export function nextReviewMs(known: Known, view: View): number | undefined {
   const ends = [...view.absentSpeakers.values()].map(since => since + known.absenceMs - known.nowMs)
   for (const since of view.pendingReturns.values()) ends.push(since + FIRST_CHECK_MS - known.nowMs)
+  for (const { untilMs } of view.silences.values()) ends.push(untilMs - known.nowMs, SILENCE_REVIEW_MS)
   if (view.ignoresHeldUntilMs !== undefined) ends.push(view.ignoresHeldUntilMs - known.nowMs)
   const review = reviewMs(known)
   if (review !== undefined) ends.push(review)

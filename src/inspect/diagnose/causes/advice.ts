@@ -91,6 +91,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   ],
   ownNodeCannotAnnounce: ['node', OWN_NODE_FIX],
   owner: EXPLAIN,
+  ownerMayBePausing: EXPLAIN,
   serviceDeleted: EXPLAIN,
   sharedIPWithServiceSelector: [
     'advertisement',

@@ -8,6 +8,9 @@ import {
   type ClusterState,
   eligibleNodes,
   possibleOwners,
+  sharersOf,
+  type WaitReason,
+  whyWaitOutPause,
 } from '../../../core/announcement/index.ts'
 import { type BgpAdvertisement, type Config, parseDuration } from '../../../core/config/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
@@ -27,6 +30,8 @@ const SERVER_LABEL = 'node-role.kubernetes.io/control-plane'
 /** How soon the speakers take a silent node for dead. */
 export interface Detection {
   readonly ms: number
+  /** A flag sets that time for all addresses, so that none waits until a pause is ruled out. */
+  readonly isForAll: boolean
   /** Why that is not known. `ms` then has the time that the flags ask for. */
   readonly unknown?: string
 }
@@ -40,6 +45,8 @@ export interface ServiceFacts {
   readonly endpoints: ReadyEndpoints
   /** The nodes that may announce it by layer 2, wherever its Pods are. */
   readonly layer2: ReadonlySet<string>
+  /** Why its address would stay with the first of these nodes until a pause is ruled out. The others may take it. */
+  readonly whyWaitOutPause: (nodes: readonly string[]) => WaitReason | undefined
   /** The same for BGP, each with the router that keeps its routes longest. */
   readonly bgp: ReadonlyMap<string, Router>
 }
@@ -86,8 +93,13 @@ export class Facts {
       .map(({ spec }) => spec?.nodeName)
     this.servers = serversOf(cluster)
     this.services = new Map(cluster.services.map(service => [objectKey(service.metadata), service]))
-    // Who may announce does not depend on endpoints or other Services here, and parsing those would take long.
-    const state = clusterStateOf({ ...cluster, endpointSlices: [] }, config, [], options)
+    // Who may announce does not depend on endpoints here, and parsing those would take long.
+    const state = clusterStateOf(
+      { ...cluster, endpointSlices: [] },
+      config,
+      cluster.services.map(parsedService),
+      options,
+    )
     this.#state = withViews(state, answers?.views ?? [])
     this.eligibleNodes = eligibleNodes(this.#state)
     this.#routers = routersOf(observed, sessions).sort((a, b) => (a.ms > b.ms ? -1 : 1))
@@ -101,10 +113,16 @@ export class Facts {
     return {
       key,
       isLocal: admitted.service.localTrafficPolicy,
-      hasAffinity: resource?.spec?.sessionAffinity === 'ClientIP',
+      hasAffinity: admitted.service.hasAffinity === true,
       ignoresReadiness: resource?.spec?.publishNotReadyAddresses === true,
       endpoints: readyEndpointsOf(key, this.observed.cluster.endpointSlices),
       layer2: possibleOwners(admitted, this.#state),
+      whyWaitOutPause: nodes =>
+        whyWaitOutPause({
+          services: sharersOf(admitted, this.#state).map(({ service }) => service),
+          nodes,
+          reportOf: node => this.#state.reports?.get(node),
+        }),
       bgp: this.#bgpNodesOf(admitted),
     }
   }
@@ -139,14 +157,16 @@ function detectionOf(observed: Observed): Detection {
   const views = observed.answers?.views ?? []
   const [pod] = podsOf('speaker', observed.cluster.pods)
   const flagNs = parseDuration((pod && settingOf(pod, 'failure-detection-time')) ?? '')
-  const chosenMs = views.find(({ learned }) => learned?.chosenDetectionMs)?.learned?.chosenDetectionMs
-  const ms = flagNs === undefined ? (chosenMs ?? DEFAULT_DETECTION_MS) : Number(flagNs) / 1e6
-  if (pod === undefined) return { ms, unknown: "the speakers' Pods were not read" }
-  if (views.length === 0) return { ms, unknown: 'no speaker could be queried' }
+  const time = {
+    ms: flagNs === undefined ? DEFAULT_DETECTION_MS : Number(flagNs) / 1e6,
+    isForAll: flagNs !== undefined || isFlagOn(pod, 'fast-failover'),
+  }
+  if (pod === undefined) return { ...time, unknown: "the speakers' Pods were not read" }
+  if (views.length === 0) return { ...time, unknown: 'no speaker could be queried' }
   const lacksHeartbeats =
     settingOf(pod, 'heartbeat-port', 'METALLB_HEARTBEAT_PORT') === '0' ||
     blockedChecks(observed).some(({ check }) => check === 'heartbeats')
-  return lacksHeartbeats ? { ms, unknown: 'speakers get no heartbeats, so memberlist decides' } : { ms }
+  return lacksHeartbeats ? { ...time, unknown: 'speakers get no heartbeats, so memberlist decides' } : time
 }
 
 /** Not every distribution labels its servers, but the endpoints of the Service `kubernetes` are the API servers. */

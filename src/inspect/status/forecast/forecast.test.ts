@@ -42,6 +42,8 @@ interface SetUp {
   readonly removalDelayMs?: number
   /** What each node agent reports about avoiding dead nodes. */
   readonly agents?: 'works' | 'ipvs' | 'nothing'
+  /** The nodes whose agent says that it keeps connections. Default: all that have a working agent. */
+  readonly keeping?: string[]
   readonly memberlist?: false
   readonly learned?: Partial<Learned>
   readonly isQueried?: false
@@ -84,7 +86,7 @@ function nodeObjects(name: string, { speaker, agents, memberlist, excluded }: Se
       { status },
     ),
     daemon('speaker', name, speaker, env),
-    ...(agents ? [daemon('return-path', name, ['--avoid-dead-nodes-port=7949'])] : []),
+    ...(agents ? [daemon('return-path', name, ['--avoid-dead-nodes-port=7949', '--keep-connections-port=7948'])] : []),
     stateOf(`speaker-${name}`, agents === 'nothing' ? {} : report, { 'metallb.io/node-name': name }),
   ]
 }
@@ -140,7 +142,9 @@ function forecastWith(setUp: SetUp): Forecast {
   const members = setUp.memberlist === false ? undefined : (setUp.nodes ?? NODES)
   const reportOf = (node: string) => {
     const subnets = (setUp.inSubnet ?? NODES).includes(node) ? ['192.0.2.0/24'] : []
-    return { forwarding: 'confirmed', failingPorts: [], drainCordoned: false, subnets } as const
+    const keeps = setUp.keeping?.includes(node) ?? setUp.agents === 'works'
+    const keepsConnections = keeps || undefined
+    return { forwarding: 'confirmed', failingPorts: [], drainCordoned: false, subnets, keepsConnections } as const
   }
   const reports = Object.fromEntries(NODES.map(node => [node, reportOf(node)]))
   const view: ServiceView = {
@@ -157,20 +161,37 @@ function forecastWith(setUp: SetUp): Forecast {
 
 const LOCAL = { spec: { externalTrafficPolicy: 'Local' } }
 const AGENTS = { agents: 'works' } as const
-const REMOVAL = { controller: ['--fast-endpoint-removal'] }
+/** The address moves at once, so that the Pods decide the outage. */
+const REMOVAL = { controller: ['--fast-endpoint-removal'], speaker: ['--failure-detection-time=400ms'] }
 const SLOW = { speaker: ['--failure-detection-time=4s'] }
 const ONE_POD = { pods: ['n3'] }
 const IPVS = { learned: { dataPlane: { kind: 'ipvs', message: '' } } } as const
 const ENDLESS = 'until the node returns'
 const byBgp = (spec: object, bfd?: string) => ({ ...LOCAL, bgp: { peer: spec, nodes: ['n2', 'n3'], bfd } })
 const sharingPods = (spec: object, nodes: string[]) => [service('other', undefined, spec), podsOn('other', nodes)]
+const KEPT = { ...LOCAL, ...AGENTS }
+const withPort = (protocol: string, port: number) => ({ ...AGENTS, spec: { ports: [{ protocol, port }] } })
 const NO_HEARTBEATS = { check: 'heartbeats' as const, traffic: '', nodes: ['n2'], disables: [], message: '', fix: '' }
 
 /** `says` is matched against the cause and the remedy. */
 const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
-  ['policy Local', LOCAL, 'n2 all about 1 s', /address moves to another node; -$/],
-  ['a longer detection time', { ...LOCAL, ...SLOW }, 'n2 all about 4 s', /set --failure-detection-time=400ms$/],
-  ["upstream's Pods", { ...LOCAL, learned: { chosenDetectionMs: 4000 } }, 'n2 all about 4 s', /address moves/],
+  ['policy Local', LOCAL, 'n2 all about 4 s', /pause is ruled out.*keeps connections on node n2; turn on highAv/],
+  ['kept connections', KEPT, 'n2 all about 1 s', /address moves to another node; -$/],
+  ['a standby that keeps none', { ...KEPT, keeping: ['n2'] }, 'n2 all about 4 s', /on node n3; .*speaker/],
+  ['a node without a Pod that keeps none', { ...KEPT, keeping: ['n2', 'n3'] }, 'n2 all about 1 s', /; -$/],
+  ['no kept connections with IPVS', { ...LOCAL, ...IPVS }, 'n2 all about 4 s', /on node n2; -$/],
+  ['UDP', withPort('UDP', 443), 'n2 all about 4 s', /flows of UDP to other Pods; -$/],
+  ['DNS', withPort('UDP', 53), 'n2 all about 1 s', /address moves to another node/],
+  [
+    'UDP of another Service on the address',
+    { ...AGENTS, more: [service('z', '192.0.2.10', withPort('UDP', 443).spec)] },
+    'n2 all about 4 s',
+    /flows of UDP/,
+  ],
+  ['affinity', { ...KEPT, spec: { ...LOCAL.spec, sessionAffinity: 'ClientIP' } }, 'n2 all about 4 s', /affinity/],
+  ['one short time for all', { ...LOCAL, speaker: ['--failure-detection-time=400ms'] }, 'n2 all about 1 s', /; -$/],
+  ['fast failover for all', { ...LOCAL, speaker: ['--fast-failover'] }, 'n2 all about 1 s', /; -$/],
+  ['a detection time that the rule has too', { ...LOCAL, ...SLOW }, 'n2 all about 4 s', /another node; -$/],
   ['blocked heartbeats', { ...LOCAL, learned: { blockedChecks: [NO_HEARTBEATS] } }, 'n2 all not known', /heartbeats/],
   ['no speaker that answers', { ...LOCAL, isQueried: false }, 'n2 all not known', /no speaker could be queried/],
   ['no memberlist', { memberlist: false }, `n2 all ${ENDLESS}`, /turn on memberlist$/],
@@ -197,7 +218,7 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['unready addresses', { ...REMOVAL, spec: { publishNotReadyAddresses: true } }, `n2 some ${ENDLESS}`, /publish/],
 
   ['node agents', { ...AGENTS, pods: NODES }, 'n2 all about 1 s', /address moves/],
-  ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 all about 4 s', /address moves.*400ms$/],
+  ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 all about 4 s', /moves.*; remove --failure/],
   ['node agents with IPVS', { agents: 'ipvs' }, 'n2 some about 50 s', /turn on highAvailability$/],
   ['IPVS and a Pod on the server', { ...IPVS, pods: NODES }, `n1 some ${ENDLESS}`, /control plane on 3 nodes$/],
   ['node agents without a report', { agents: 'nothing' }, 'n2 some not known', /whether the node agents/],
@@ -285,6 +306,11 @@ for (const [what, setUp, forecast, says] of CASES)
     assert.equal(`${node} ${fails} ${outage}`, forecast)
     assert.match(`${cause}; ${fix}`, says)
   })
+
+test('a row says why its address waits, also if the Pods decide the outage', () => {
+  assert.match(forecastWith({}).services[0]!.whyAddressWaits!, /no node agent keeps connections on node n2/)
+  assert.equal(forecastWith(AGENTS).services[0]!.whyAddressWaits, undefined)
+})
 
 test('the summary counts the Services by their time, the longest first', () => {
   const served = (name: string, host: number, pods: string[], spec?: object) => [

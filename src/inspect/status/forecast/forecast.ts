@@ -31,6 +31,8 @@ export interface FailoverRow {
   readonly cause: string
   /** The change that shortens it. */
   readonly fix?: string
+  /** Why its layer 2 address has the longer failover time, even if another outage is longer still. */
+  readonly whyAddressWaits?: string
 }
 
 export interface Forecast {
@@ -72,10 +74,21 @@ function rowOf(row: ServiceRow, facts: Facts): FailoverRow {
     return { id: row.id, outage: 'not announced', cause: row.problem ?? 'no pool has its address' }
   if (service.endpoints.size === 0) return unknown(row, 'no EndpointSlice that was read has a ready Pod of it')
 
-  const worst = outagesOf(row, service, facts).reduce((a, b) => (isWorse(b, a) ? b : a))
+  const outages = outagesOf(row, service, facts)
+  const worst = outages.reduce((a, b) => (isWorse(b, a) ? b : a))
   const { node, fails, ms, isUnknown, cause, fix } = worst
   const seconds = isUnknown || ms === Infinity ? undefined : roundedSeconds(ms)
-  return { id: row.id, node, fails, outage: outageText(worst), seconds, isUnknown: isUnknown || undefined, cause, fix }
+  return {
+    id: row.id,
+    node,
+    fails,
+    outage: outageText(worst),
+    seconds,
+    isUnknown: isUnknown || undefined,
+    cause,
+    fix,
+    whyAddressWaits: outages.find(({ wait }) => wait)?.wait?.message,
+  }
 }
 
 function unknown({ id }: ServiceRow, cause: string): FailoverRow {

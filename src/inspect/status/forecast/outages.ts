@@ -4,6 +4,7 @@
  */
 import { CONNECT_MS, msUntilPauseIsRuledOut } from '../../../control/shared/node-verdict/index.ts'
 import { DEFAULT_HOLD_MS } from '../../../control/speaker/bgp/index.ts'
+import { MAX_PAUSE_MS, type WaitReason } from '../../../core/announcement/index.ts'
 import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import { DEFAULT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
 import type { ServiceRow } from '../services.ts'
@@ -40,6 +41,8 @@ export interface Outage {
   readonly ms: number
   /** It ends when a new Pod runs on another node. */
   readonly awaitsPod?: true
+  /** Why the address stays with the silent node until a pause is ruled out. */
+  readonly wait?: WaitReason
   /** `ms` is only a guess, by which outages are compared. */
   readonly isUnknown?: boolean
   readonly cause: string
@@ -93,9 +96,24 @@ function untilAddressMoves(node: string, service: ServiceFacts, facts: Facts): D
       cause: 'with --require-majority, one of two speakers may not announce',
       fix: 'add a third node',
     }
-  const { ms, unknown } = facts.detection
+  const { ms, isForAll, unknown } = facts.detection
   if (unknown !== undefined) return { ms, isUnknown: true, cause: `its address must move, and ${unknown}` }
-  return { ms, cause: 'its address moves to another node', fix: fasterDetection(facts) }
+  const standbys = [...service.layer2].filter(other => !service.isLocal || service.endpoints.has(other))
+  const wait = service.whyWaitOutPause([node, ...standbys])
+  if (wait === undefined || isForAll) {
+    const isSlowedByFlag = wait === undefined || ms > MAX_PAUSE_MS
+    return { ms, cause: 'its address moves to another node', fix: isSlowedByFlag ? fasterDetection(facts) : undefined }
+  }
+  const cause = `its address moves when a pause is ruled out, because ${wait.message}`
+  return { ms: MAX_PAUSE_MS, wait, cause, fix: wayToKeepConnections(wait, facts) }
+}
+
+function wayToKeepConnections({ code }: WaitReason, facts: Facts): string | undefined {
+  if (code !== 'connectionsNotKept' || !facts.hasNetfilter) return undefined
+  const isOff = facts.protections.get('keepConnections')!.state === 'off'
+  return isOff
+    ? 'turn on highAvailability'
+    : "mend what the line keepConnections in the log of that node's speaker names"
 }
 
 function untilRouteIsDropped(node: string, service: ServiceFacts, facts: Facts): Delay {
@@ -199,5 +217,5 @@ function controlPlaneDoubt({ servers }: Facts): string {
 }
 
 function fasterDetection({ detection }: Facts): string | undefined {
-  return detection.ms > DEFAULT_DETECTION_MS ? `set --failure-detection-time=${DEFAULT_DETECTION_MS}ms` : undefined
+  return detection.ms > DEFAULT_DETECTION_MS ? 'remove --failure-detection-time' : undefined
 }

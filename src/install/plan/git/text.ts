@@ -1,5 +1,5 @@
 /** The answer for an installation that this command may not change: what to put into Git, and what that would harm. */
-import { TOLERANT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
+import { MAX_PAUSE_MS } from '../../../core/announcement/index.ts'
 import { linesFor, shellLine } from '../../command-lines.ts'
 import { type Finding, formatFinding, isError } from '../../finding.ts'
 import { type DeployedImages, IMAGES, NO_REGISTRY, UNKNOWN_REGISTRY, UNKNOWN_TAG } from '../../images.ts'
@@ -24,7 +24,7 @@ const WARNINGS: Readonly<Partial<Record<Tool, string>>> = {
 }
 
 const LEFT_OUT_WITH_ONLY_IMAGES =
-  `That leaves out high availability: a failover takes ${TOLERANT_DETECTION_MS / 1000} s, ` +
+  `That leaves out high availability: a failover takes ${MAX_PAUSE_MS / 1000} s, ` +
   "and a dead node's Pods get traffic for about 45 s."
 
 export function textForGit(

@@ -33,8 +33,8 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
   await runsOurs(upstream)
   assert.equal(await upstream.workloads('name'), names)
   const speaker = await speakerSpec(upstream)
-  assert.match(speaker, new RegExp(`--log-level=${LOG_LEVEL}.*--failure-detection-time=4s`))
-  assert.doesNotMatch(await specsOf(upstream), /no-fail-back/)
+  assert.match(speaker, new RegExp(`--log-level=${LOG_LEVEL}`))
+  assert.doesNotMatch(await specsOf(upstream), /no-fail-back|failure-detection-time/)
   assert.equal(/"METALLB_BGP_TYPE","value":"(.*?)"/.exec(speaker)?.[1] ?? 'native', upstream.row.mode)
   await servesNewService(upstream)
   await meanwhile?.(output)
@@ -66,7 +66,6 @@ export async function turnOnHighAvailability(t: TestContext, upstream: Upstream,
   })
   const specs = await specsOf(upstream)
   assert.match(specs, /--no-fail-back/)
-  assert.doesNotMatch(specs, /--failure-detection-time=4s/)
   assert.match(await upstream.workloads('name'), /daemonset.*return-path/)
   await hasGoodStatus(upstream)
 }

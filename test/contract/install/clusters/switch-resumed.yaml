@@ -14,4 +14,3 @@ history:
       highAvailability: false
       frrk8s: { enabled: false }
       controller: { replicas: 1, image: { repository: registry.example.com/lb/controller, tag: 1.2.3 } }
-      speaker: { flags: { failure-detection-time: 4s } }

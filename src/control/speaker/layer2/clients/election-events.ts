@@ -6,6 +6,7 @@ import {
   successorOf,
   whyNotForwarding,
 } from '../../../../core/announcement/index.ts'
+import { memoized } from '../../../../core/collections/memoized.ts'
 import { formatAddress, type Mac } from '../../../../core/ip/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import type { Clock } from '../../../../ports/index.ts'
@@ -77,7 +78,7 @@ export class ElectionEvents {
     const { node } = this.#options
     const send = this.#senderFor(admitted, { answers: false })
     this.#review(admitted, state, send)
-    send({ kind: 'lost', hasOwner, absentSpeakers: state.absentSpeakers })
+    send({ kind: 'lost', hasOwner, absentSpeakers: replacedSpeakers(state) })
     const successor = wasAnnounced && !state.nodes.has(node) ? successorOf(node, admitted, state) : undefined
     if (successor !== undefined) send({ kind: 'node deleted', successor, addresses: addressesOf(admitted) })
   }
@@ -131,6 +132,12 @@ export class ElectionEvents {
     return this.#planner.stoppedBefore(this.#options.node, admitted)
   }
 }
+
+/** The absent speakers whose addresses others have taken. That has not happened while the node may be pausing. */
+const replacedSpeakers = memoized(
+  ({ absentSpeakers = new Map(), silentNodes }: ClusterState): ClusterState['absentSpeakers'] =>
+    new Map([...absentSpeakers].filter(([node]) => !silentNodes?.has(node))),
+)
 
 function addressesOf({ addresses }: Admitted): string {
   return addresses.map(formatAddress).join()

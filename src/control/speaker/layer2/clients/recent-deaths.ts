@@ -8,17 +8,23 @@ import { DURATIONS } from './durations.ts'
 export class RecentDeaths {
   /** Members and nodes whose speaker is absent. */
   #living: ReadonlySet<string> = new Set()
+  /** They keep some of their clients, so their death is recent until a pause has been ruled out. */
+  #silent: readonly string[] = []
   readonly #diedMs = new Map<string, number>()
   /** Holds the election as it was before these deaths, and before any speaker became absent. */
   #beforeDeaths: Layer2Planner | undefined
 
   /** Call it before each series of decisions. */
-  follow({ members = new Set(), absentSpeakers = new Map() }: ClusterState, nowMs: number): void {
+  follow(
+    { members = new Set(), absentSpeakers = new Map(), silentNodes = new Map() }: ClusterState,
+    nowMs: number,
+  ): void {
     const living = new Set([...members, ...absentSpeakers.keys()])
     for (const [node, ms] of this.#diedMs)
       if (living.has(node) || nowMs - ms >= DURATIONS.handover) this.#diedMs.delete(node)
-    for (const node of this.#living) if (!living.has(node)) this.#diedMs.set(node, nowMs)
+    for (const node of [...this.#living, ...this.#silent]) if (!living.has(node)) this.#diedMs.set(node, nowMs)
     this.#living = living
+    this.#silent = [...silentNodes.keys()]
     this.#beforeDeaths = undefined
   }
 

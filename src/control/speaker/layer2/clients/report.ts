@@ -1,4 +1,5 @@
 /** Says where the clients are, in the log and for `metallbctl explain`. */
+import type { Reason } from '../../../../core/reasons/reason.ts'
 import { type Clock, type Counter, LAYER2_METRICS, type Logger, type Metrics } from '../../../../ports/index.ts'
 import type { ClientsView } from '../../../../speaker-api/index.ts'
 import { type Clients, type Event, isStaying, type Moving, type Staying } from './state.ts'
@@ -70,6 +71,11 @@ export class ClientsReport {
     const { event, msg } = STAYS[clients.why]
     for (const node of clients.with)
       this.add({ event, node, clients: describe(), msg: `${msg} ${node}, gratuitous ARP suppressed` })
+  }
+
+  /** This node has won an election, and leaves the clients with a silent node for now. */
+  addWait({ code, message, object }: Reason): void {
+    this.add({ event: code, node: object!.name, msg: message })
   }
 
   add(line: Line): void {

@@ -1,0 +1,15 @@
+/** The two ways in which a node is silent for a moment, and then goes on as before. */
+import type { Fault } from '../framework/faults/kinds.ts'
+import { allExcept } from './one-way.ts'
+
+/** A hypervisor pauses the machine together with its kernel. */
+export function pause(node: string, nodes: readonly string[]): Omit<Fault, 'id'>[] {
+  return [
+    { kind: 'node-hangs', on: [node] },
+    { kind: 'partition', on: [node], towards: allExcept(node, nodes) },
+  ]
+}
+
+export function linkFlap(node: string): Omit<Fault, 'id'>[] {
+  return [{ kind: 'link-down', on: [node] }]
+}
