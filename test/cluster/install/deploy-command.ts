@@ -8,7 +8,7 @@ import type { TestContext } from 'node:test'
 import { IMPORT_IMAGE } from '../../../src/install/index.ts'
 import { type Output, run } from '../../../src/lab/index.ts'
 import { dir, globalObjects, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
-import { commandsOf } from '../../framework/kubernetes/installation.ts'
+import { removalScripts } from '../../framework/kubernetes/installation.ts'
 import { type Machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { BUSYBOX_IMAGE } from '../../framework/kubernetes/setup/components.ts'
 import { CONTAINER_PACKAGES } from '../../framework/programs.ts'
@@ -77,7 +77,6 @@ export async function releaseValues() {
 }
 
 export async function removeAsGuideSays(): Promise<void> {
-  const scripts = commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')
-  await shell(scripts.find(script => script.includes('helm uninstall'))!)
+  await shell(removalScripts().helm)
   await until(async () => (await globalObjects()).length === 0, 'all objects of MetalLB to go')
 }

@@ -14,7 +14,7 @@ import {
 import { commandsOf, hasRoutes, startRouter } from '../../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import { needsUpstream, newestUpstream } from '../../framework/upstream-files.ts'
-import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
+import { fromPool, LAYER_2, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { writeUpstreamChart } from '../shared/upstream-release.ts'
 import { removeAsGuideSays } from './deploy-command.ts'
 
@@ -82,5 +82,27 @@ describe('the installation guide', () => {
     await follow(INSTALL, 'Install with Helm')
     await whenWebhookAnswers(() => follow(UPGRADING, 'Restore the configuration'))
     await hasRoutes(frr, route)
+  })
+
+  test("Services keep their addresses in a restore of the values' pool and another one", async () => {
+    const helm = `helm upgrade --install metallb ${CHART} -n metallb-system --create-namespace --wait`
+    const range = '192.168.10.199/32'
+    await emptyCluster()
+    await run(`${helm} --set frrk8s.enabled=false,addresses={${range}}`)
+    await configure(
+      LAYER_2 + serviceYaml('one', 'web', '', fromPool('default')) + serviceYaml('two', 'web', '', fromPool('lan')),
+    )
+    const addresses = () => Promise.all(['one', 'two'].map(addressesOf))
+    const before = await addresses()
+    await follow(UPGRADING, 'Back up the configuration')
+    await run('helm get values metallb -n metallb-system -o yaml >values.yaml')
+    await removeAsGuideSays()
+
+    const [withoutPools] = readFileSync(UPGRADING, 'utf8').match(/--set addresses=null[^`]*/)!
+    await run(`${helm} -f values.yaml ${withoutPools}`)
+    await whenWebhookAnswers(() => follow(UPGRADING, 'Restore the configuration'))
+    await run(`${helm} -f values.yaml --set 'addresses={${range},192.168.10.198/32}'`)
+    assert.match(await run('kubectl -n metallb-system get ipaddresspool/default'), /192\.168\.10\.198/)
+    assert.deepEqual(await addresses(), before)
   })
 })

@@ -19,7 +19,7 @@ import {
   rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
-import { scriptsIn } from '../../framework/kubernetes/installation.ts'
+import { removalScripts, scriptsIn } from '../../framework/kubernetes/installation.ts'
 import { CLONE, printedLine, readPublished } from '../../framework/kubernetes/setup/published.ts'
 import { cloneOf, LAST_WITHOUT_INSTALL, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { KUBERNETES, OLDEST_NODE } from '../../framework/programs.ts'
@@ -49,10 +49,10 @@ async function asUser(command: string): Promise<string> {
   return output
 }
 
-/** Runs one script of the guide's section on removal. */
-async function removeAsUser(word: string): Promise<void> {
+/** Follows the section on removal of the package's own manual. */
+async function removeAsUser(way: 'helm' | 'manifests'): Promise<void> {
   const scripts = scriptsIn(await asUser('metallbctl docs upgrading remove-metallb'))
-  await asUser(scripts.find(script => script.includes(word))!)
+  await asUser(removalScripts(scripts)[way])
   await until(async () => (await globalObjects()).length === 0, 'all objects of MetalLB to go')
 }
 
@@ -101,13 +101,13 @@ test("the package's manual leads to a Service and to a clean removal, while no r
   assert.match(await asUser(scriptsIn(firstService).join('')), /client=/)
 
   await asUser(`kubectl delete -f ${name}`)
-  await removeAsUser('helm uninstall')
+  await removeAsUser('helm')
 })
 
 test("the package's manual removes all of a release's manifests", async () => {
   await emptyCluster()
   await asUser(printedLine(release, 'kubectl'))
-  await removeAsUser('clusterroles')
+  await removeAsUser('manifests')
 })
 
 describe('with the registry of the release', () => {

@@ -14,7 +14,7 @@ import {
   kubectl,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
-import { commandsOf, metallbResource } from '../../framework/kubernetes/installation.ts'
+import { metallbResource, removalScripts } from '../../framework/kubernetes/installation.ts'
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import { until } from '../../framework/until.ts'
 import { LAYER_2, serviceYaml } from '../../framework/workloads/index.ts'
@@ -78,17 +78,18 @@ for (const [name, order] of Object.entries(ORDERS))
     await nothingIsLeft()
   })
 
-const [, BY_GUIDE = ''] = commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')
-/** The guide says to repeat its last two commands with these names. */
+const BY_GUIDE = removalScripts().manifests
+/** The guide says to repeat some of its commands with these names. */
 const FOR_FRR_K8S = BY_GUIDE.split('\n')
-  .slice(-3)
+  .filter(line => line.includes('=metallb'))
   .join('\n')
-  .replace('app=metallb', 'app=frr-k8s')
+  .replaceAll('app=metallb', 'app=frr-k8s')
   .replace('group=metallb.io', 'group=frrk8s.metallb.io')
 
 test("the guide's commands remove the operator and what it has installed", async () => {
   await installByOperator()
   await configure(CONFIGURATION)
+  await kubectl('delete', 'metallb', 'metallb')
   await shell(BY_GUIDE + FOR_FRR_K8S)
   await nothingIsLeft()
 })

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { dir, emptyCluster, globalObjects, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
-import { commandsOf, metallbResource, runsOnly } from '../../framework/kubernetes/installation.ts'
+import { metallbResource, removalScripts, runsOnly } from '../../framework/kubernetes/installation.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { needsUpstream, newestUpstream, readUpstream, withOurImages } from '../../framework/upstream-files.ts'
@@ -48,7 +48,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
     upgrade: helmRelease('next'),
     rollBack: 'helm rollback metallb',
     backToUpstream: 'helm rollback metallb 1',
-    remove: commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')[0]!,
+    remove: removalScripts().helm,
   },
   'the operator': {
     installUpstream: 'kubectl apply -f "$UPSTREAM_MANIFEST"',

@@ -129,6 +129,12 @@ export function commandsOf(page: string, title: string): string[] {
   return scriptsIn(section)
 }
 
+/** Both steps of the guide's removal, for each kind of installation. */
+export function removalScripts(scripts = commandsOf('docs/guide/upgrading.md', 'Remove MetalLB')) {
+  const [ofHelm, ofManifests, secondStep] = scripts
+  return { helm: `${ofHelm}${secondStep}`, manifests: `${ofManifests}${secondStep}` }
+}
+
 export function scriptsIn(markdown: string): string[] {
   return [...markdown.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
 }
