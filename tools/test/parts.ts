@@ -29,7 +29,7 @@ const TABLE: readonly Row[] = [
   ['slow/package', 'release', 2.8, 'slow test/e2e/packaging/package.slow.test.ts'],
   ['slow/release', 'release', 2.5, 'slow test/e2e/packaging/release.slow.test.ts'],
   ['cluster/switch', 'release', 6, 'cluster --cluster switch'],
-  ['cluster/last-release', 'release', 8, 'cluster --cluster last-release'],
+  ['cluster/last-release', 'release', 5, 'cluster --cluster last-release'],
   ['cluster/defaults', 'release', 5, 'cluster --cluster defaults'],
   ['cluster/deploy', 'release', 5, 'cluster --cluster deploy'],
   ['cluster/guards', 'release', 6, 'cluster --cluster guards'],

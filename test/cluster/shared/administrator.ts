@@ -168,12 +168,6 @@ export class Administrator {
     await this.#check()
   }
 
-  /** The CRDs of a release are kept, and the next upgrade takes them back. */
-  async disableCrds(): Promise<void> {
-    await this.#succeeds(this.#helmUpgrade('--set=crds.enabled=false'))
-    await this.#succeeds(this.#helmUpgrade('--set=crds.enabled=true'))
-  }
-
   async #rollBackTo(revision: string): Promise<string> {
     const output = await this.#succeeds(this.#helm('rollback', revision))
     this.#wish = (await releaseValues()).addresses

@@ -36,7 +36,6 @@ const COMMANDS = [
   'handOverAndRollBack',
   'rollBack',
   'replaceSecret',
-  'disableCrds',
 ] as const
 type Command = (typeof COMMANDS)[number]
 
