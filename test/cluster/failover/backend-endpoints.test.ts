@@ -198,15 +198,17 @@ describe('the back ends of routes', needsGatewayApi(), () => {
   })
 
   test('a slice that is changed back is not written a second time', async () => {
-    const reportIsRenewed = async () => {
-      const last = await report()
-      await until(async () => (await report()) !== last, 'the report to be renewed')
+    // The first renewal can come at once, so only the second one ends a whole interval.
+    const reportIsRenewedTwice = async () => {
+      for (let renewals = 0; renewals < 2; renewals++) {
+        const last = await report()
+        await until(async () => (await report()) !== last, 'the report to be renewed')
+      }
     }
-    await reportIsRenewed() // the slower replica is done too
+    await reportIsRenewedTwice() // the slower replica is done too
     for (const { metadata, endpoints } of healthy)
       await kube.patch(endpointSlices, metadata, { type: 'merge', body: { endpoints } })
-    await reportIsRenewed()
-    await reportIsRenewed()
+    await reportIsRenewedTwice()
     assert.deepEqual(endpointsIn(await slices()), endpointsIn(healthy))
   })
 
