@@ -246,6 +246,10 @@ for (const count of [1, 2, 5, 8]) {
     run(1, 60_000)
     assert.ok(peakRate(sent) < 15, `${peakRate(sent)}`)
     assert.equal(addressesIn(sent.filter(({ atMs }) => atMs >= 4400)), count)
+    for (let fromMs = 1000; fromMs < 4000; fromMs += 1100) {
+      const inTwoRounds = sent.filter(({ atMs }) => fromMs <= atMs && atMs < fromMs + 2200)
+      assert.equal(addressesIn(inTwoRounds), count, 'the addresses take turns')
+    }
     assert.ok(sent.at(-1)!.atMs < 7000, `the last repetition was at ${sent.at(-1)!.atMs} ms`)
   })
 

@@ -154,19 +154,21 @@ export class GratuitousSchedule<K> {
       if (lateMs < 0) return undefined
       this.#queues[step]!.shift()
       if (isRepetition && lateMs >= TOO_LATE_MS) continue
-      if (step + 1 < this.#steps.length) this.#enqueue(step + 1, pair)
-      if (!isSparing || !isRepetition || this.#isWorthRepeating(step, nowMs - pair.startMs)) return pair
+      const next = isSparing ? this.#sparingStepAfter(step, nowMs - pair.startMs) : step + 1
+      if (next < this.#steps.length) this.#enqueue(next, pair)
+      return pair
     }
   }
 
   /**
-   * With little room, the packets of an announcement take turns from round to round. A round is left out if the next is
-   * due too: otherwise the rounds would go on for so long that the node may no longer be the owner.
+   * With little room, a repetition is one packet, of each kind in turn. Rounds that have passed while the pair waited
+   * are left out: otherwise they would go on for so long that the node may no longer be the owner.
    */
-  #isWorthRepeating(step: number, elapsedMs: number): boolean {
+  #sparingStepAfter(step: number, elapsedMs: number): number {
     const frames = this.#refresh.length
-    const round = Math.floor(step / frames)
-    return step % frames === round % frames && elapsedMs < (ROUNDS_MS[round + 1] ?? Infinity)
+    if (step + 1 < frames) return step + 1
+    const round = ROUNDS_MS.filter(ms => ms <= elapsedMs).length
+    return round * frames + (round % frames)
   }
 
   /** When `take` has something to send; undefined for never. */
