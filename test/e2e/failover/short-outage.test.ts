@@ -2,13 +2,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { PREFERRED_NODE_ANNOTATION } from '../../../src/core/kubernetes/service.ts'
 import { SERVICE_RANGE, saysConnectionsAreKept, startLab, waitFor } from '../../../src/lab/index.ts'
-import { sh } from '../../framework/lab/commands.ts'
-import { addressOf, sendsTo, waitForOwner, whyNoLab } from '../../framework/lab/harness.ts'
+import { kubectl, sh } from '../../framework/lab/commands.ts'
+import { addressOf, sendsTo, whyNoLab } from '../../framework/lab/harness.ts'
 import { OpenConnections } from '../../framework/traffic/connections/index.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
 
 const NODES = ['node1', 'node2', 'node3']
+const OWNER = 'node2'
 const COUNT = 10
 const FLAP_MS = 2000
 const DROP_BROADCASTS = `table bridge filter {
@@ -24,16 +26,17 @@ test('a link flap', { skip: whyNoLab() }, async t => {
   const pods = NODES.map(node => podYaml(`web-${node}`, 'web', node)).join('')
   await lab.apply(layer2Yaml('lan', SERVICE_RANGE) + serviceYaml('web', 'web', 'externalTrafficPolicy: Local') + pods)
   const address = await addressOf(lab)
+  await kubectl(lab, 'annotate', 'service/web', `${PREFERRED_NODE_ANNOTATION}=${OWNER}`)
   const logs = () => NODES.map(node => lab.logs(`speaker-${node}`)).join('')
 
   /** Opens connections through the owner, and takes its link down while `meanwhile` runs. */
-  async function flap(meanwhile: (owner: string) => Promise<void>): Promise<void> {
-    const owner = await waitForOwner(lab, address)
+  async function flap(meanwhile: () => Promise<void>): Promise<void> {
+    await waitFor(async () => (await lab.owner(address)) === OWNER, `${OWNER} to own the address`)
+    await sh(lab.client, 'ip neighbor flush dev eth0')
     const open = await OpenConnections.open(lab.client, [address], COUNT)
     try {
-      await waitFor(() => sendsTo(lab.client, address, lab.node(owner)), `the client to use ${owner}`)
-      await meanwhile(owner)
-      await lab.reconnect(owner)
+      await meanwhile()
+      await lab.reconnect(OWNER)
       assert.deepEqual(await open.count(40_000), { alive: COUNT, broken: 0, hung: 0 })
     } finally {
       open.close()
@@ -45,11 +48,11 @@ test('a link flap', { skip: whyNoLab() }, async t => {
       const hasNoticed = () => lab.logs(`speaker-${node}`).includes('no broadcast of another node agent')
       await waitFor(hasNoticed, `${node} to notice the filter`)
     }
-    await flap(async owner => {
-      await lab.cut(owner)
+    await flap(async () => {
+      await lab.cut(OWNER)
       await sleep(FLAP_MS)
-      assert.ok(await sendsTo(lab.client, address, lab.node(owner)))
-      assert.match(logs(), new RegExp(`node ${owner} keeps the address until .* no node agent keeps connections`))
+      assert.ok(await sendsTo(lab.client, address, lab.node(OWNER)))
+      assert.match(logs(), new RegExp(`node ${OWNER} keeps the address until .* no node agent keeps connections`))
     })
   })
 
@@ -60,11 +63,11 @@ test('a link flap', { skip: whyNoLab() }, async t => {
     for (const node of NODES)
       await waitFor(() => saysConnectionsAreKept(lab.logs(`speaker-${node}`)), `${node} to keep connections`)
     const waits = logs().split('ownerMayBePausing').length
-    await flap(async owner => {
-      for (const node of NODES.filter(other => other !== owner))
+    await flap(async () => {
+      for (const node of NODES.filter(other => other !== OWNER))
         await waitFor(async () => (await lab.keepConnections.firstHops(node)).includes(address), 'the claim')
-      await lab.cut(owner)
-      await waitFor(async () => !(await sendsTo(lab.client, address, lab.node(owner))), 'the client to move')
+      await lab.cut(OWNER)
+      await waitFor(async () => !(await sendsTo(lab.client, address, lab.node(OWNER))), 'the client to move')
     })
     assert.equal(logs().split('ownerMayBePausing').length, waits)
   })

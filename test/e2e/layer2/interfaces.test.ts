@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Mac } from '../../../src/core/ip/index.ts'
 import { waitFor } from '../../../src/lab/wait.ts'
-import { ROUNDS_MS } from '../../../src/protocols/responder/index.ts'
 import type { TestLink } from '../../framework/lab/arp-node.ts'
 import { BRIDGE, buildSegment, Client, ip, Node, tearDown } from '../../framework/lab/arp-segment.ts'
 import { whyNoRoot } from '../../framework/skip.ts'
@@ -81,10 +80,8 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
   })
 
   test('an interface announces its addresses again when its carrier returns', async () => {
-    await node.update(...TABLE, [LAST, 'all'])
     // After the last round, the announcements of the other addresses are over too.
-    for (const rounds of [1, ROUNDS_MS.length])
-      await waitFor(() => client.gratuitous(LAST).length >= 2 * rounds, `round ${rounds} of ${LAST}`)
+    await client.untilLastRound(LAST, () => node.update(...TABLE, [LAST, 'all']))
     const from = clearReceived()
     ip('-n', BRIDGE, 'link set port-a down')
     await known('eth0', ({ up, carrier }) => up && !carrier, from)

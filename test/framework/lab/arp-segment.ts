@@ -11,6 +11,7 @@ import { formatAddress, type Mac, parseAddress } from '../../../src/core/ip/inde
 import { waitFor } from '../../../src/lab/wait.ts'
 import { type ArpPacket, decodeArp, encodeArp, REQUEST } from '../../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../../../src/protocols/ethernet/index.ts'
+import { ROUNDS_MS } from '../../../src/protocols/responder/index.ts'
 import type { Command } from './arp-node.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
 
@@ -181,6 +182,21 @@ export class Client {
       ({ targetMac, senderIp }) => targetMac === BROADCAST && formatAddress(senderIp) === text,
     )
     return packets.map(({ senderMac }) => senderMac)
+  }
+
+  /**
+   * Calls `announce`, and waits for the last round of gratuitous ARP for the address. The limit of frames decides how
+   * many come before it, so the round is known by its time.
+   */
+  async untilLastRound(text: string, announce: () => Promise<unknown>): Promise<void> {
+    const lastRoundAt = performance.now() + ROUNDS_MS.at(-1)!
+    await announce()
+    let earlier = 0
+    await waitFor(() => {
+      const count = this.gratuitous(text).length
+      if (performance.now() < lastRoundAt) earlier = count
+      return count > earlier
+    }, `the last round of ${text}`)
   }
 
   /** Repeats requests until a reply arrives. */
