@@ -1,7 +1,9 @@
 // Measures the allocator: assigning all addresses of a /16, refusing Services when the pool is full, restoring
 // assignments after a restart, and serving waiting Services. Run: npm run bench -- allocator
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { ADDRESS_SOURCES } from '../src/control/shared/address-sources.ts'
 import { Allocator, reconcileService, restoreAllocations } from '../src/core/allocator/index.ts'
 import { type Address, formatAddress } from '../src/core/ip/index.ts'
 import type { Service } from '../src/core/kubernetes/service.ts'
@@ -71,7 +73,7 @@ function serviceOf(index: number, rest: Partial<Service> = {}): Service {
 }
 
 function allocatorOf(...pools: Parameters<Allocator['setPools']>[0]): Allocator {
-  const allocator = new Allocator()
+  const allocator = new Allocator(ADDRESS_SOURCES)
   allocator.setPools(pools)
   return allocator
 }

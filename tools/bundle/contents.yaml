@@ -70,6 +70,7 @@ controller:
   - core/announcement
   - core/collections
   - core/config
+  - core/dhcp
   - core/ip
   - core/kubernetes
   - core/link-prefix
@@ -145,6 +146,7 @@ controller-dhcp:
   - api/parse
   - control/controller/dhcp
   - control/shared
+  - core/allocator
   - core/collections
   - core/dhcp
   - core/ip

@@ -1,7 +1,9 @@
 /** `metallb controller`: assigns addresses to Services of type LoadBalancer. */
+
 import { LeaderElection } from '../../adapters/kube/index.ts'
 import { CERTIFICATE_ANNOTATION, configMaps, services } from '../../api/index.ts'
 import { ServiceController, type ServiceControllerOptions } from '../../control/controller/services/index.ts'
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/shared/config/index.ts'
 import type { Task } from '../../ports/index.ts'
@@ -103,6 +105,7 @@ function composeAllocation(
     metrics,
     clock,
     lbClass: flags['lb-class'],
+    sources: ADDRESS_SOURCES,
     active: false,
     conditions: flags['service-conditions'],
     annotations: flags['service-annotations'],

@@ -1,4 +1,5 @@
 /** The webhooks of a controller. Every replica serves them, not only the leader. */
+
 import { x509Certificates } from '../../adapters/certificates/index.ts'
 import { CertificateDirectory, WebhookServer } from '../../adapters/http/index.ts'
 import {
@@ -11,6 +12,7 @@ import {
 } from '../../api/index.ts'
 import { CertificateRotation, CONVERTED_CRD, ServingPair } from '../../control/controller/certificates/index.ts'
 import { type PoolUsers, webhookHandlers } from '../../control/controller/webhooks/index.ts'
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import { sleep, type Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
@@ -52,6 +54,7 @@ function poolUsersOf({ flags, informers }: Platform<ControllerFlags>): PoolUsers
   return {
     services: informers.of(services, { whole: true }),
     lbClass: flags['lb-class'],
+    sources: ADDRESS_SOURCES,
     returnGrace: flags['pool-return-grace'],
     noPoolsGrace: flags['no-pools-grace'],
   }

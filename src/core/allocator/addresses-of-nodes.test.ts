@@ -16,7 +16,7 @@ const SHARED = { 'metallb.io/allow-shared-ip': 'key' }
 
 /** The result reconciles a new Service with one port. */
 function open(pools: Pool[], used = [ofNode(FIRST)]) {
-  const allocator = new Allocator()
+  const allocator = new Allocator({})
   allocator.setPools(pools, used)
   return (port: number, change: Partial<Service> & { ips?: string[] } = {}) => {
     const service = aService({ name: `port-${port}`, ips: [], ports: [{ protocol: 'TCP', port }], ...change })

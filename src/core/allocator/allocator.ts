@@ -1,21 +1,19 @@
-import type { Pool } from '../config/index.ts'
-import { type Address, type Family, rangeContains, sameAddress } from '../ip/index.ts'
+import { type Pool, samePool } from '../config/index.ts'
+import { type Address, FAMILIES, type Family, rangeContains, sameAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
+import type { AddressSources, Grants, PoolAt } from './address-sources.ts'
 import { admissionRefusal } from './admission.ts'
-import { clusterUseOf, type UsedRange } from './cluster-use.ts'
+import { clusterUseOf, sameUse, type UsedRange } from './cluster-use.ts'
+import { holdersWithoutGrant } from './grants.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
-import { withHostParts, withUsedHostParts } from './host-parts.ts'
-import { shownIngress, without } from './ingress.ts'
-import { type KnownLease, KnownLeases } from './known-leases.ts'
-import { holdersWithoutLease } from './leases.ts'
+import { shownIngress, withListedAddresses, without } from './ingress.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { RejoinWaits } from './rejoin-waits.ts'
 import { RememberedAddresses } from './remembered-addresses.ts'
 import type { FamilyRequest } from './request.ts'
-import { mayRefuseHolders, samePool, sameUse } from './same-pool.ts'
 import {
   type Candidates,
   candidatesOf,
@@ -48,7 +46,7 @@ interface Held extends Holding {
   places: readonly Place[]
   pool: string
   confirmed: boolean
-  /** It may have to yield to another Service on the address. The next `assign` decides. */
+  /** The Service may have to yield to another Service on the address. The next `assign` decides. */
   contested: boolean
 }
 
@@ -56,7 +54,7 @@ interface Held extends Holding {
 export interface PoolsChange {
   /** False if the pools are the same as before. */
   readonly changed: boolean
-  /** Services whose pool changed, including those that lost their address, and those that remember one of it. */
+  /** Services whose pool changed, including those that lost their address, and those that remember an address of it. */
   readonly affected: readonly string[]
 }
 
@@ -64,19 +62,21 @@ export interface PoolsChange {
 export class Allocator {
   /** Services that wait for an address. The caller of `reconcileService` adds them. */
   readonly waiting = new WaitingServices()
-  readonly remembered = new RememberedAddresses()
+  readonly remembered: RememberedAddresses
+  readonly sources: AddressSources
   readonly sharingKeys = new SharingKeys()
   readonly rejoinWaits: RejoinWaits
   #states = new Map<string, PoolState>()
   #table = new PoolTable([])
   #candidates: Candidates = { pinned: [], open: [] }
   readonly #held = new Map<string, Held>()
-  readonly #leases = new KnownLeases()
   readonly #touched = new Set<string>()
   readonly #now: () => number
 
   /** `now` returns monotonic milliseconds. Only quarantine and `rejoinWaits` use it. */
-  constructor(now: () => number = () => 0) {
+  constructor(sources: AddressSources, now: () => number = () => 0) {
+    this.sources = { ...sources } // a copy, which `setGrants` changes
+    this.remembered = new RememberedAddresses(sources.mapping)
     this.#now = now
     this.rejoinWaits = new RejoinWaits(now)
   }
@@ -109,9 +109,16 @@ export class Allocator {
     return this.#table.find(address) !== undefined
   }
 
-  /** The pool that has the address as written, which may be a host part. */
-  poolAt(address: Address): Pool | undefined {
-    return this.#table.find(address)?.state.pool
+  readonly poolAt: PoolAt = address => this.#table.poolAt(address)
+
+  /** An address from the Service's status, as its pool lists it. */
+  listedAs(address: Address, service: Service): Address {
+    return this.sources.mapping?.listedAs(address, this.poolAt, service) ?? address
+  }
+
+  /** The addresses that the Service's status should show for those that it holds. */
+  shownAs(held: readonly Address[], service: Service): readonly Address[] {
+    return this.sources.mapping?.shownAs(held, this.poolAt, service) ?? held
   }
 
   /** The nodes, pods, cluster IPs and external IPs that have the address too. */
@@ -144,12 +151,13 @@ export class Allocator {
   setPools(pools: readonly Pool[], clusterUse: readonly UsedRange[] = []): PoolsChange {
     const before = this.#states
     this.#states = new Map()
-    const uses = clusterUseOf(pools, withUsedHostParts(pools, clusterUse))
+    const mapped = pools.flatMap(pool => this.sources.mapping?.usedIn(pool, clusterUse) ?? [])
+    const uses = clusterUseOf(pools, [...clusterUse, ...mapped])
     for (const pool of pools) {
       const known = before.get(pool.name)
       const use = uses.get(pool) ?? []
       const same = known !== undefined && samePool(known.pool, pool) && sameUse(known.clusterUse, use)
-      this.#states.set(pool.name, same ? known : new PoolState(pool, use, this.#leases, this.rejoinWaits))
+      this.#states.set(pool.name, same ? known : new PoolState(pool, use, this.sources, this.rejoinWaits))
     }
     const states = [...this.#states.values()]
     this.#table = new PoolTable(states)
@@ -165,12 +173,12 @@ export class Allocator {
     return { changed: gone.size + fresh.length > 0, affected: [...affected] }
   }
 
-  /** Applies the DHCP leases. Returns the Services that hold an address without one: they lose it in `assign`. */
-  setLeases(leases: readonly KnownLease[]): string[] {
-    this.#leases.set(leases)
-    const unleased = [...this.#states.values()].flatMap(holdersWithoutLease)
-    for (const key of unleased) this.#held.get(key)!.contested = true
-    return unleased
+  /** Applies new grants. Returns the Services that hold an address without one: they lose it in `assign`. */
+  setGrants(grants: Grants): string[] {
+    this.sources.grants = grants
+    const revoked = [...this.#states.values()].flatMap(holdersWithoutGrant)
+    for (const key of revoked) this.#held.get(key)!.contested = true
+    return revoked
   }
 
   /** When the next quarantine ends, on the constructor's clock. Undefined if there is none. */
@@ -192,7 +200,7 @@ export class Allocator {
       return
     }
     const places = this.#table.placesOf(addresses)!
-    const contested = held.contested || mayRefuseHolders(held.places[0]!.state.pool, places[0]!.state.pool)
+    const contested = held.contested || mayRefuseHolders(held.places[0]!.state, places[0]!.state)
     this.#record({ ...held, addresses, places, contested })
   }
 
@@ -212,7 +220,7 @@ export class Allocator {
     restored: boolean,
   ): Place[] | AllocationRefusal {
     const places = this.#table.placesOf(addresses)
-    if (places === undefined) return notInOnePool(this.#table, addresses)
+    if (places === undefined) return notInOnePool(this.#table, addresses, this.sources)
     const wait = this.rejoinWaits.of(service.key)
     const left = wait?.isProven ? this.#states.get(wait.pool) : undefined
     const held = this.#held.get(service.key)?.places[0]?.state ?? left
@@ -242,7 +250,7 @@ export class Allocator {
    * `assign` decides.
    */
   setAside(service: Service): void {
-    const shown = shownIngress(withHostParts(this, service)).filter(address => address !== undefined)
+    const shown = shownIngress(withListedAddresses(this, service)).filter(address => address !== undefined)
     const addresses = shown.filter(address => this.covers(address) && this.holdersOf(address).length === 0)
     if (addresses.length === 0 || this.#held.has(service.key)) return
     const places = this.#table.placesOf(addresses)
@@ -334,7 +342,7 @@ export class Allocator {
 
   /** A quota has room again. Any unused address makes `waiting` try the Services that wait for the quota. */
   #openAny(state: PoolState): void {
-    for (const family of ['ipv4', 'ipv6'] as const) {
+    for (const family of FAMILIES) {
       const rank = state.spaces[family].unused
       if (rank !== undefined) this.waiting.addressChanged({ state, family, rank })
     }
@@ -357,6 +365,12 @@ export class Allocator {
     if (state.pool.quotas !== undefined) this.#openAny(state)
     this.#touched.add(held.pool)
   }
+}
+
+/** Whether Services that had an address in the first pool must be checked again in the second. */
+function mayRefuseHolders(before: PoolState, after: PoolState): boolean {
+  if (before.pool.shareLocalServices && !after.pool.shareLocalServices) return true
+  return after.pool.shareWithinNamespace === true || FAMILIES.some(family => after.grantsFor(family) !== undefined)
 }
 
 /** A Service keeps its turn on an address that it holds. `recorded` are its turns if it had the address before. */

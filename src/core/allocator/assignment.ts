@@ -47,8 +47,8 @@ export class Assignment {
   }
 
   /**
-   * Assigns requested addresses of which the Service holds one. If it released that first, it would lose its turn on
-   * it.
+   * Assigns requested addresses of which the Service holds one. Releasing that one first would cost the Service its
+   * turn on it.
    */
   amend(requested: readonly Address[], request: FamilyRequest | AllocationRefusal): boolean {
     const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
@@ -97,13 +97,14 @@ export class Assignment {
   #failed(refusal: AllocationRefusal): AllocationResult {
     this.#refused(refusal)
     this.#allocator.release(this.#service.key)
-    return this.#result.build([], isWaitingForLease(refusal) ? 'success' : 'error, no retry')
+    return this.#result.build([], waitReasonOf(refusal) === undefined ? 'error, no retry' : 'success')
   }
 
   #refused(refusal: AllocationRefusal): void {
-    if (isWaitingForLease(refusal)) {
-      this.#result.event({ type: 'Normal', reason: 'WaitingForLease', message: refusal.text, lasts: true })
-      this.#result.refused('WaitingForLease', refusal)
+    const reason = waitReasonOf(refusal)
+    if (reason !== undefined) {
+      this.#result.event({ type: 'Normal', reason, message: refusal.text, lasts: true })
+      this.#result.refused(reason, refusal)
       return
     }
     const message = `Failed to allocate IP for "${this.#service.key}": ${refusal.text}`
@@ -162,7 +163,7 @@ export class Assignment {
   }
 }
 
-/** Every new address of a pool with DHCP begins like this, so it is no failure. */
-function isWaitingForLease({ reasons }: AllocationRefusal): boolean {
-  return reasons[0]?.code === 'waitingForLease'
+/** Undefined unless the Service only waits for a grant, which is no failure. */
+function waitReasonOf({ needs }: AllocationRefusal): string | undefined {
+  return needs.find(need => need.kind === 'grant')?.waitReason
 }

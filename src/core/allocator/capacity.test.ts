@@ -25,7 +25,7 @@ const cases: [entries: string[], avoidBuggyIPs: boolean, ipv4: bigint, ipv6: big
 
 for (const [entries, avoidBuggyIPs, ipv4, ipv6, total] of cases)
   test(`capacity of ${entries.join(', ')}${avoidBuggyIPs ? ' avoiding buggy addresses' : ''}`, () => {
-    const allocator = new Allocator()
+    const allocator = new Allocator({})
     allocator.setPools([poolOf('p', entries, { avoidBuggyIPs })])
     const usage = allocator.usage('p')!
     assert.deepEqual({ ...usage.capacity, total: usage.total }, { ipv4, ipv6, total })

@@ -167,3 +167,13 @@ export function clusterUseWarning(address: Address, service: Service, users: rea
   }
   return undefined
 }
+
+export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean {
+  return a === b || (a.length === b.length && useText(a) === useText(b))
+}
+
+function useText(use: readonly UsedPart[]): string {
+  return JSON.stringify(
+    use.map(({ range: { family, first, last }, by, external }) => [`${family} ${first}-${last}`, by, external]),
+  )
+}

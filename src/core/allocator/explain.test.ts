@@ -39,7 +39,7 @@ function explained(allocator: Allocator, service: Service) {
 const inNamespace = (name: string, message: string) => `IPAddressPool metallb-system/${name} ${message}`
 
 function allocatorOf(...pools: Parameters<Allocator['setPools']>[0]): Allocator {
-  const allocator = new Allocator()
+  const allocator = new Allocator({})
   allocator.setPools(pools)
   return allocator
 }

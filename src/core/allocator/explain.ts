@@ -1,11 +1,9 @@
 import type { Pool } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import { describePrefixes } from '../link-prefix/index.ts'
 import type { Reason } from '../reasons/reason.ts'
 import { admits } from './admission.ts'
 import type { Allocator } from './allocator.ts'
-import { withPrefixes } from './host-parts.ts'
 import { graceReasons } from './missing-pool.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
@@ -40,7 +38,7 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   const nothing = { addresses: [], sharedWith: [], next: [] }
   if (held !== undefined) {
     const sharedWith = [...new Set(held.addresses.flatMap(address => allocator.holdersOf(address)))]
-    const addresses = withPrefixes(allocator, service, held.addresses)
+    const addresses = allocator.shownAs(held.addresses, service)
     return {
       addresses,
       pool: held.pool,
@@ -63,7 +61,7 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   const chosen = request instanceof AllocationRefusal ? request : selectAddresses(allocator, service, request)
   if (chosen instanceof AllocationRefusal)
     return { ...nothing, summary: chosen.message, reasons: [...grace, ...chosen.reasons] }
-  const next = withPrefixes(allocator, service, chosen)
+  const next = allocator.shownAs(chosen, service)
   const when = grace.length > 0 ? 'after the grace period' : 'now'
   const summary = `would get ${next.map(formatAddress).join(', ')} ${when}`
   const pool = allocator.check(service, chosen)
@@ -88,11 +86,11 @@ function why(service: Service): string {
   return requestedPool(service) === undefined ? 'chosen automatically' : 'the pool requested'
 }
 
-function servesText({ shareWithinNamespace, shareLocalServices, linkPrefix }: Pool): string {
-  const serves = `serves this service${linkPrefix === undefined ? '' : ` with ${describePrefixes(linkPrefix)}`}`
-  const clauses = [serves]
-  if (shareLocalServices) clauses.push('lets Local Services with different Pods share an address')
-  if (shareWithinNamespace) clauses.push(WITHIN_NAMESPACE)
+function servesText({ sources }: Allocator, pool: Pool): string {
+  const mapping = sources.mapping?.describe(pool)
+  const clauses = [mapping === undefined ? 'serves this service' : `serves this service with ${mapping}`]
+  if (pool.shareLocalServices) clauses.push('lets Local Services with different Pods share an address')
+  if (pool.shareWithinNamespace) clauses.push(WITHIN_NAMESPACE)
   return clauses.join(', and ')
 }
 
@@ -100,7 +98,7 @@ function servesText({ shareWithinNamespace, shareLocalServices, linkPrefix }: Po
 function poolReasons(allocator: Allocator, service: Service, taken: string | undefined): Reason[] {
   const request = familyRequestOf(service)
   return allocator.pools.map(pool => {
-    if (pool.name === taken) return poolReason(pool, 'poolChosen', servesText(pool))
+    if (pool.name === taken) return poolReason(pool, 'poolChosen', servesText(allocator, pool))
     if (request instanceof AllocationRefusal)
       return poolReason(pool, request.reasons[0]!.code, request.reasons[0]!.message)
     const free = allocator.choose(service, request, pool.name)

@@ -1,11 +1,28 @@
 /** What the status of a Service shows. */
-import { type Address, sameAddress } from '../ip/index.ts'
-import type { Service } from '../kubernetes/service.ts'
+import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import type { Ingress, Service } from '../kubernetes/service.ts'
 import type { FamilyRequest } from './request.ts'
 
 /** The addresses in the status. Undefined for entries that are not addresses. */
 export function shownIngress({ ingress }: Service): (Address | undefined)[] {
   return ingress.filter(({ text }) => text !== '').map(({ address }) => address)
+}
+
+/** The Service with the addresses in its status as their pools list them. Several may be mapped from one. */
+export function withListedAddresses(
+  allocator: { listedAs(address: Address, service: Service): Address },
+  service: Service,
+): Service {
+  const ingress: Ingress[] = []
+  let isMapped = false
+  for (const entry of service.ingress) {
+    const listed = entry.address && allocator.listedAs(entry.address, service)
+    isMapped ||= listed !== entry.address
+    if (listed === undefined || listed === entry.address) ingress.push(entry)
+    else if (!ingress.some(({ address }) => address !== undefined && sameAddress(address, listed)))
+      ingress.push({ text: formatAddress(listed), address: listed })
+  }
+  return isMapped ? { ...service, ingress } : service
 }
 
 export function hasBothFamilies(addresses: readonly (Address | undefined)[]): boolean {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  address,
   allocate,
   allocatorOf,
   annotated,
@@ -104,12 +103,4 @@ test('explain and plan name the grace period of a missing pool', () => {
   assert.equal(summary, 'would get 10.0.0.0 after the grace period')
   assert.match(reasons[0]!.message, /^pool b is missing: the service keeps 10.1.0.2 if it returns within --pool-return/)
   assert.deepEqual(reconcileService(allocatorOf([a]), stranded).reasons[0], reasons[0])
-})
-
-test('with DHCP the last address chooses the pool, and only a lease gives an address', () => {
-  const allocator = allocatorOf([a, b({ dhcp: { interface: 'eth0' } as Pool['dhcp'] })])
-  allocator.setLeases([{ service: 'other/owner', address: address('10.1.0.2') }])
-  assert.deepEqual(allocate(allocator, web), [])
-  allocator.setLeases([{ service: web.key, address: address('10.1.0.3') }])
-  assert.deepEqual(allocate(allocator, web), ['10.1.0.3'])
 })

@@ -9,7 +9,7 @@ import { recordOf } from '../kubernetes/service-records.ts'
 import { shownIngress, without } from './ingress.ts'
 import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 
-/** More than a status ever has: 8 of each family, and those under old prefixes. */
+/** More than a status ever has: 8 of each family, and the same under earlier mappings. */
 const MAX_RECORDED = 64
 
 /** So many changes in a row can be undone. */
@@ -21,7 +21,7 @@ export function lastAddresses(service: Service): Address[] {
 }
 
 /**
- * The addresses in the status count before the record, which controllers of upstream and of 0.1.0 do not update. A
+ * The addresses in the status count before the record, which upstream's controller does not update. A
  * record that has them and more is that of a Service that waits to share the others again.
  */
 export function allLastAddresses(service: Service): Address[] {

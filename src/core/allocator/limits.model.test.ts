@@ -28,7 +28,7 @@ const KEYS = ['n1/a', 'n1/b', 'n1/c', 'n2/d', 'n2/e']
 class History {
   now = 0
   pools = SETS[0]!
-  allocator = new Allocator(() => this.now)
+  allocator = new Allocator({}, () => this.now)
   readonly services = new Map<string, Service>()
   /** By address: the Service that released it last, and when. */
   readonly released = new Map<string, { key: string; at: number }>()
@@ -83,7 +83,7 @@ class History {
   }
 
   restart(): void {
-    this.allocator = new Allocator(() => this.now)
+    this.allocator = new Allocator({}, () => this.now)
     this.allocator.setPools(this.pools)
     this.released.clear()
     restoreAllocations(this.allocator, [...this.services.values()])

@@ -209,7 +209,7 @@ function familyOf(text: string): Family {
 /** Both allocators, and the Services' statuses in the API. */
 class History {
   readonly simple = new Simple()
-  allocator = new Allocator()
+  allocator = new Allocator({})
   readonly services = new Map<string, Service>()
   /** Services whose last write failed and was not repeated. */
   readonly #unwritten = new Set<string>()
@@ -276,7 +276,7 @@ class History {
   }
 
   restart(): void {
-    this.allocator = new Allocator()
+    this.allocator = new Allocator({})
     this.allocator.setPools(this.simple.pools)
     this.simple.held.clear()
     this.simple.arrivals.clear()

@@ -2,18 +2,17 @@
 
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import { hostPartOf } from '../link-prefix/index.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
+import type { AddressSources } from './address-sources.ts'
 import { admissionRefusal } from './admission.ts'
+import { grantObjection } from './grants.ts'
 import { sharingObjection, useAt } from './holding.ts'
-import { leaseObjection } from './leases.ts'
 import { quotaReason, withheld } from './limits.ts'
 import { AllocationRefusal, poolReason, refuse } from './refusal.ts'
 import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 import type { Holding } from './space.ts'
 import type { Place, PoolState, PoolTable } from './table.ts'
 import { quoteAddresses } from './text.ts'
-import { FOR_DHCP, meansDhcp } from './unread-requests.ts'
 
 /** The addresses that a Service would hold, all from one pool. */
 export interface Assignment {
@@ -36,25 +35,27 @@ export function objectionTo(assignment: Assignment): AllocationRefusal | undefin
   if (excluded !== undefined)
     return new AllocationRefusal(`pool ${pool.name} not compatible for ip assignment`, [excluded])
   const objection = shapeObjection(assignment) ?? useObjection(assignment) ?? quotaObjection(assignment)
-  if (objection !== undefined || pool.dhcp === undefined) return objection
-  // Last, so that a lease is requested only if there is no other objection.
-  return places.map(place => leaseObjection(service, place, restored)).find(Boolean)
+  // Grants come last, so that one is requested only if there is no other objection.
+  return objection ?? places.map(place => grantObjection(service, place, restored)).find(Boolean)
 }
 
-export function notInOnePool(table: PoolTable, addresses: readonly Address[]): AllocationRefusal {
+export function notInOnePool(
+  table: PoolTable,
+  addresses: readonly Address[],
+  { grants, mapping }: AddressSources,
+): AllocationRefusal {
   const reasons = addresses.map((address): Reason => {
-    const pool = table.find(address)?.state.pool
+    const pool = table.poolAt(address)
     const text = formatAddress(address)
     if (pool !== undefined) return poolReason(pool, 'inPool', `has ${text}`)
-    if (meansDhcp(address)) {
-      const statement = `${text} means DHCP to other load balancers, and is in no pool`
-      return { code: 'notInAnyPool', ...worded({ statement, fix: `remove the request; ${FOR_DHCP}` }) }
+    const special = grants?.meaningOf(address)
+    if (special !== undefined) {
+      const statement = `${text} means ${special.meaning} to other load balancers, and is in no pool`
+      return { code: 'notInAnyPool', ...worded({ statement, fix: `remove the request; ${special.fix}` }) }
     }
-    const hostPart = hostPartOf(address)
-    if (address.family === 'ipv6' && table.find(hostPart)?.state.pool.linkPrefix !== undefined) {
-      const fix = `to get it with the prefix of the link, request its host part ${formatAddress(hostPart)}`
-      return { code: 'notInAnyPool', ...worded({ statement: `${text} is in no pool`, fix }) }
-    }
+    const listed = mapping?.listedAs(address, table.poolAt)
+    const fix = listed && mapping?.adviceToRequest(listed)
+    if (fix !== undefined) return { code: 'notInAnyPool', ...worded({ statement: `${text} is in no pool`, fix }) }
     const avoiding = table.avoiding(address)
     if (avoiding === undefined) return { code: 'notInAnyPool', message: `${text} is in no pool` }
     const message = `never hands out ${text}, as it ends in .0 or .255`

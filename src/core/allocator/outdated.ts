@@ -2,15 +2,14 @@
 import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
 import type { Allocator } from './allocator.ts'
-import { withHostParts } from './host-parts.ts'
-import { shownIngress, without } from './ingress.ts'
+import { shownIngress, withListedAddresses, without } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
 import { selectAddresses } from './select-addresses.ts'
 
 /** Whether a decision could take an address from the status, although the Service has not asked to move. */
 export function mayLoseAddress(allocator: Allocator, stored: Service): boolean {
-  const service = withHostParts(allocator, stored)
+  const service = withListedAddresses(allocator, stored)
   const shown = shownIngress(service).filter(address => address !== undefined)
   if (service.type !== 'LoadBalancer' || shown.length === 0) return false
   const requested = requestedAddresses(service)
@@ -23,8 +22,8 @@ export function mayLoseAddress(allocator: Allocator, stored: Service): boolean {
   if (held === undefined || without(shown, held.addresses).length > 0) return true
   if (requestsOtherAddress || (pool !== undefined && pool !== held.pool)) return true
   const checked = allocator.check(service, held.addresses)
-  // The DHCP server gives an address without a lease to other hosts, whatever the pools say.
-  return checked instanceof AllocationRefusal && !checked.needs.some(({ kind }) => kind === 'lease')
+  // An address without a grant may be given to other hosts, whatever the pools say.
+  return checked instanceof AllocationRefusal && !checked.needs.some(({ kind }) => kind === 'grant')
 }
 
 function canBeServed(allocator: Allocator, service: Service): boolean {

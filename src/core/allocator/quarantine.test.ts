@@ -11,7 +11,7 @@ const [zero, one] = ['10.0.0.0', '10.0.0.1'] as const
 /** Two pools with one address each, both just released: one is in quarantine for an hour, the other for a minute. */
 function twoAtRest() {
   const time = { now: 0 }
-  const allocator = new Allocator(() => time.now)
+  const allocator = new Allocator({}, () => time.now)
   allocator.setPools([
     poolOf('a', [`${zero}/32`], { quarantineMs: 60 * MINUTE }),
     poolOf('b', [`${one}/32`], { quarantineMs: MINUTE }),

@@ -6,8 +6,7 @@ import type { AllocationCode, Reason } from '../reasons/reason.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
-import { withHostParts } from './host-parts.ts'
-import { inRequestedFamilies, shownIngress } from './ingress.ts'
+import { inRequestedFamilies, shownIngress, withListedAddresses } from './ingress.ts'
 import { formatRecord, lastIpsOf } from './last-addresses.ts'
 import { graceReasons, missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
@@ -65,9 +64,9 @@ export function reconcileService(
 
 class Reconciliation {
   readonly #allocator: Allocator
-  /** As the API has it. */
+  /** The Service as the API has it. */
   readonly #stored: Service
-  /** With addresses as the allocator holds them. */
+  /** The Service with its addresses as their pools list them. */
   readonly #service: Service
   readonly #options: ReconcileOptions
   readonly #result: ResultBuilder
@@ -76,7 +75,7 @@ class Reconciliation {
   readonly #assignment: Assignment
 
   constructor(allocator: Allocator, stored: Service, options: ReconcileOptions) {
-    const service = withHostParts(allocator, stored)
+    const service = withListedAddresses(allocator, stored)
     this.#stored = stored
     this.#allocator = allocator
     this.#service = service

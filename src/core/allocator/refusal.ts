@@ -4,19 +4,22 @@ import { type AllocationCode, formatReason, type Reason, type ReasonCode } from 
 
 /**
  * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only
- * together with an address of the other family from the same pool. Or it needs a DHCP lease.
+ * together with an address of the other family from the same pool. Or the Service needs a grant.
  */
 export type Need =
   | { readonly kind: 'auto'; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'pool'; readonly pool: string; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'address'; readonly family: Family; readonly value: bigint }
-  | {
-      readonly kind: 'lease'
-      readonly pool: string
-      readonly family: Family
-      readonly group: string
-      readonly requested: Address | undefined
-    }
+  | { readonly kind: 'grant'; readonly wish: GrantWish; readonly waitReason: string | undefined }
+
+/** A Service that gets an address of the pool as soon as it has a grant. */
+export interface GrantWish {
+  readonly service: string
+  readonly pool: string
+  /** The Service's sharing group. Empty: it does not share. */
+  readonly group: string
+  readonly requested: Address | undefined
+}
 
 /** Why a Service gets no address, or not this one: a sentence and every reason behind it. */
 export class AllocationRefusal {
@@ -34,7 +37,7 @@ export class AllocationRefusal {
     this.#forTenant = forTenant
   }
 
-  /** The message and the reasons that it does not mention, cut to the length of an event. */
+  /** The message and the reasons that the message does not mention, cut to the length of an event. */
   get text(): string {
     return this.#withDetails(this.#forTenant, EVENT_LENGTH)
   }

@@ -1,6 +1,6 @@
 import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
-import { hostPartOf } from '../link-prefix/index.ts'
+import type { AddressMapping } from './address-sources.ts'
 import { formerAddresses, lastAddresses } from './last-addresses.ts'
 import { type PoolState, PoolTable } from './table.ts'
 
@@ -10,7 +10,12 @@ import { type PoolState, PoolTable } from './table.ts'
  */
 export class RememberedAddresses {
   readonly #byService = new Map<string, readonly Address[]>()
+  readonly #mapping: AddressMapping | undefined
   #table = new PoolTable([])
+
+  constructor(mapping: AddressMapping | undefined) {
+    this.#mapping = mapping
+  }
 
   /** The last addresses of any Service, as the allocator holds them. */
   lastOf(service: Service): Address[] {
@@ -61,11 +66,9 @@ export class RememberedAddresses {
     }
   }
 
-  /** The prefix of a link may have changed since the address was recorded. */
+  /** Any mapping counts, because the pool's may have changed since the address was recorded. */
   asHeld(address: Address): Address {
-    if (address.family !== 'ipv6' || this.#table.find(address) !== undefined) return address
-    const hostPart = hostPartOf(address)
-    return this.#table.find(hostPart)?.state.pool.linkPrefix === undefined ? address : hostPart
+    return this.#mapping?.listedAs(address, this.#table.poolAt) ?? address
   }
 }
 

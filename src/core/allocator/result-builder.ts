@@ -4,7 +4,6 @@ import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
-import { prefixChanges, withPrefixes } from './host-parts.ts'
 import { shows } from './ingress.ts'
 import { lastIpsOf } from './last-addresses.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
@@ -41,7 +40,7 @@ export class ResultBuilder {
 
   /** The addresses as the status will show them. */
   shown(held: readonly Address[]): readonly Address[] {
-    return withPrefixes(this.#allocator, this.#service, held)
+    return this.#allocator.shownAs(held, this.#service)
   }
 
   assigned(held: readonly Address[]): void {
@@ -62,9 +61,10 @@ export class ResultBuilder {
   build(assigned: readonly Address[], result: AllocationResult['result']): AllocationResult {
     const addresses = this.shown(assigned)
     for (const warning of allocationWarnings(this.#allocator, this.#service, addresses)) this.#warn(warning)
-    for (const message of prefixChanges(this.#allocator, this.#service, assigned)) {
-      this.event({ type: 'Normal', reason: 'PrefixChanged', message })
-      this.log('info', { event: 'prefixChanged', msg: message })
+    const { sources, poolAt } = this.#allocator
+    for (const { eventReason, logEvent, message } of sources.mapping?.changes(assigned, poolAt, this.#service) ?? []) {
+      this.event({ type: 'Normal', reason: eventReason, message })
+      this.log('info', { event: logEvent, msg: message })
     }
     for (const reason of formerAddressReasons(this.#allocator, this.#service)) {
       this.reasons.push(reason)
@@ -118,7 +118,7 @@ export class ResultBuilder {
     return { allocated: addresses.length > 0, ...(this.condition ?? { reason: 'Allocated', message }) }
   }
 
-  /** Repeated with each change of the Service. */
+  /** The warning is repeated with each change of the Service. */
   #warnDeprecated(): void {
     const msg = 'The used annotation is deprecated. Support might get removed in future versions'
     for (const annotation of Object.keys(this.#service.annotations)) {

@@ -63,7 +63,8 @@ function whyLost(allocator: Allocator, service: Service, address: Address): stri
   const pool = allocator.poolAt(address)
   if (pool === undefined) return 'which is in no pool'
   if (allocator.holdersOf(address).length > 0) return 'which another service has now'
-  if (pool.dhcp !== undefined && address.family === 'ipv4') return 'for which it has no DHCP lease'
+  const { grants } = allocator.sources
+  if (grants?.areNeeded(pool, address.family)) return `for which it has no ${grants.name}`
   const checked = allocator.check(service, [address])
   if (checked instanceof AllocationRefusal) return `which is refused: ${checked.text}`
   return `which pool ${pool.name} gives it only on request`

@@ -2,7 +2,6 @@ import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { excerpt } from '../text/excerpt.ts'
 import type { Allocator } from './allocator.ts'
-import { unknownPrefix } from './host-parts.ts'
 import { familyMismatch } from './mismatch.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
@@ -31,7 +30,7 @@ export function selectAddresses(
     ])
   const found = allocator.check(service, requested)
   if (found instanceof AllocationRefusal) return found
-  const unknown = requested.flatMap(({ family }) => unknownPrefix(found, family) ?? [])
+  const unknown = requested.flatMap(({ family }) => allocator.sources.mapping?.whyUnmapped(found, family) ?? [])
   if (unknown.length > 0) return new AllocationRefusal(`${shown} cannot be assigned yet`, unknown)
   if (pool === undefined || pool === found.name) return requested
   const message = `${shown} is not compatible with requested address pool ${excerpt(pool)}`

@@ -6,8 +6,7 @@ import type { Reason } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { isOfOtherTenant } from './cluster-use.ts'
-import { unknownPrefix } from './host-parts.ts'
-import { firstUnshared, firstUsable } from './leases.ts'
+import { firstUnshared, firstUsable } from './grants.ts'
 import { quotaReason } from './limits.ts'
 import { portOfNodeReason } from './ports-of-nodes.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
@@ -64,7 +63,7 @@ export function chooseAny(
   return new AllocationRefusal('no available IPs', reasons, needs)
 }
 
-/** The pools with a usable address that the Service remembers. That of the newest address comes first. */
+/** The pools with a usable address that the Service remembers. The pool of the newest address comes first. */
 function poolsOfRemembered(states: readonly PoolState[], holding: Holding, request: FamilyRequest): PoolState[] {
   const wanted = (holding.last ?? []).filter(({ family }) => familiesIn(request).includes(family))
   const offering = wanted.flatMap(address => {
@@ -142,8 +141,7 @@ export function unknownPool(name: string, known: readonly string[]): AllocationR
 /** The first usable address of the missing family, from the pool that the Service uses. */
 export function chooseOther(state: PoolState, family: Family, holding: Holding): Address | AllocationRefusal {
   const rank = firstUsable(state, family, holding)
-  if (rank !== undefined && !unknownPrefix(state.pool, family))
-    return { family, value: state.spaces[family].addressAt(rank) }
+  if (rank !== undefined && !state.whyUnmapped(family)) return { family, value: state.spaces[family].addressAt(rank) }
   const { name } = state.pool
   const reasons = [lack(state, holding, [family])]
   return new AllocationRefusal(`no available IPs in pool ${name} for ${family} IPFamily`, reasons, [
@@ -155,7 +153,7 @@ export function chooseOther(state: PoolState, family: Family, holding: Holding):
 export function chooseMore(state: PoolState, family: Family, holding: Holding): Address | AllocationRefusal {
   const { pool, spaces } = state
   const rank = firstUnshared(state, family, holding)
-  if (rank !== undefined && !unknownPrefix(pool, family)) return { family, value: spaces[family].addressAt(rank) }
+  if (rank !== undefined && !state.whyUnmapped(family)) return { family, value: spaces[family].addressAt(rank) }
   const reasons = [lack(state, holding, [family])]
   const needs: Need[] = [{ kind: 'pool', pool: pool.name, family }]
   return new AllocationRefusal(`no available IPs in pool ${pool.name} for ${family} IPFamily`, reasons, needs)
@@ -164,7 +162,7 @@ export function chooseMore(state: PoolState, family: Family, holding: Holding): 
 function offerOf(state: PoolState, holding: Holding, request: FamilyRequest): Offer {
   const offer: { -readonly [family in Family]?: Address } = {}
   for (const family of familiesIn(request)) {
-    if (unknownPrefix(state.pool, family)) continue
+    if (state.whyUnmapped(family)) continue
     const rank = firstUsable(state, family, holding)
     if (rank !== undefined) offer[family] = { family, value: state.spaces[family].addressAt(rank) }
   }
@@ -220,10 +218,11 @@ function unsuitable(state: PoolState, service: Service, holding: Holding, reques
   return lack(state, holding, missing)
 }
 
-function lack({ pool, spaces, clusterUse }: PoolState, holding: Holding, families: readonly Family[]): Reason {
+function lack(state: PoolState, holding: Holding, families: readonly Family[]): Reason {
+  const { pool, spaces, clusterUse } = state
   const none = families.filter(family => spaces[family].capacity === 0n)
   if (none.length > 0) return poolReason(pool, 'familyMissing', `has no ${none.join(' and no ')} addresses`)
-  const [unknown] = families.flatMap(family => unknownPrefix(pool, family) ?? [])
+  const [unknown] = families.flatMap(family => state.whyUnmapped(family) ?? [])
   if (unknown !== undefined) return unknown
   const [port] = families.flatMap(family => spaces[family].portTakenFromNode(holding) ?? [])
   if (port !== undefined) return portOfNodeReason(pool, port)

@@ -1,7 +1,8 @@
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
+import type { Reason } from '../reasons/reason.ts'
+import type { AddressSources, Grants, PoolAt } from './address-sources.ts'
 import { hasOnlyNodeAddresses, isOfOtherTenant, type UsedPart } from './cluster-use.ts'
-import type { KnownLeases } from './known-leases.ts'
 import type { RejoinWaits } from './rejoin-waits.ts'
 import { Space } from './space.ts'
 
@@ -10,20 +11,19 @@ export class PoolState {
   readonly pool: Pool
   /** The parts of the pool that the cluster itself uses. */
   readonly clusterUse: readonly UsedPart[]
-  /** Those of them that automatic choice does not skip, because they are external IPs of other tenants. */
+  /** The used parts that automatic choice does not skip, because they are external IPs of other tenants. */
   readonly ofOtherTenants: readonly UsedPart[]
   readonly spaces: Readonly<Record<Family, Space>>
-  /** The DHCP leases of all pools. */
-  readonly leases: KnownLeases
+  readonly #sources: AddressSources
   /** The Services of all pools that wait to share an address again. */
   readonly rejoinWaits: RejoinWaits
   /** The number of Services with an address of the pool. */
   services = 0
-  /** The same by namespace, in pools with quotas. */
+  /** The number of Services by namespace, in pools with quotas. */
   readonly byNamespace = new Map<string, number>()
 
-  constructor(pool: Pool, clusterUse: readonly UsedPart[], leases: KnownLeases, rejoinWaits: RejoinWaits) {
-    this.leases = leases
+  constructor(pool: Pool, clusterUse: readonly UsedPart[], sources: AddressSources, rejoinWaits: RejoinWaits) {
+    this.#sources = sources
     this.rejoinWaits = rejoinWaits
     this.pool = pool
     this.clusterUse = clusterUse
@@ -35,6 +35,16 @@ export class PoolState {
       return new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, skipped, pool, isOfNodes)
     }
     this.spaces = { ipv4: space('ipv4'), ipv6: space('ipv6') }
+  }
+
+  /** Undefined if the addresses of the family need no grant. */
+  grantsFor(family: Family): Grants | undefined {
+    const { grants } = this.#sources
+    return grants?.areNeeded(this.pool, family) ? grants : undefined
+  }
+
+  whyUnmapped(family: Family): Reason | undefined {
+    return this.#sources.mapping?.whyUnmapped(this.pool, family)
   }
 }
 
@@ -68,6 +78,8 @@ export class PoolTable {
     const place = this.#placeOf(address)
     return place?.state.spaces[address.family].offers(address.value) ? place : undefined
   }
+
+  readonly poolAt: PoolAt = address => this.find(address)?.state.pool
 
   /** The pool that contains the address but never assigns it. */
   avoiding(address: Address): Pool | undefined {

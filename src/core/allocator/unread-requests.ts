@@ -1,11 +1,10 @@
 /** Requests for an address that are written where MetalLB does not take them as one. */
-import type { Finding, Pool } from '../config/index.ts'
+import type { Finding } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
 import { annotationOf, type Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
+import type { Grants, PoolAt } from './address-sources.ts'
 import { admitsNamespace } from './admission.ts'
-
-type PoolAt = (address: Address) => Pool | undefined
 
 /** The annotations by which other load balancers for bare metal are asked for an address. */
 const OTHER_LOAD_BALANCERS: Readonly<Record<string, string>> = {
@@ -18,16 +17,10 @@ const OTHER_LOAD_BALANCERS: Readonly<Record<string, string>> = {
   'lb.kubesphere.io/v1alpha1': 'OpenELB',
 }
 
-export const FOR_DHCP = 'for DHCP use a pool with metallb.io/dhcp-interface'
 export const TO_ANNOUNCE = 'to have it announced, use type LoadBalancer and the annotation metallb.io/loadBalancerIPs'
 
-/** kube-vip takes the unspecified address as a request for DHCP. */
-export function meansDhcp({ value }: Address): boolean {
-  return value === 0n
-}
-
 /** Charts that are meant for any cluster ask several load balancers for the same address, which is no mistake. */
-export function otherLoadBalancer(service: Service, poolAt: PoolAt): Reason[] {
+export function otherLoadBalancer(service: Service, poolAt: PoolAt, grants: Grants | undefined): Reason[] {
   const key = Object.keys(service.annotations).find(one => Object.hasOwn(OTHER_LOAD_BALANCERS, one))
   if (key === undefined || service.loadBalancerClass !== undefined) return []
   const ownAnnotation = annotationOf(service, 'loadBalancerIPs') ?? annotationOf(service, 'address-pool')
@@ -45,9 +38,10 @@ export function otherLoadBalancer(service: Service, poolAt: PoolAt): Reason[] {
     return warning(cause, `to get it, use metallb.io/loadBalancerIPs; otherwise ${leave}`)
   }
   const conflict = 'MetalLB handles the service too and replaces addresses outside its pools'
-  if (!requested.some(meansDhcp)) return warning(`the annotation ${key} is for ${other}, but ${conflict}`, leave)
-  const cause = `the annotation ${key} asks ${other} for DHCP, but ${conflict}`
-  return warning(cause, `remove it, and ${FOR_DHCP}; otherwise ${leave}`)
+  const [special] = requested.flatMap(address => grants?.meaningOf(address) ?? [])
+  if (special === undefined) return warning(`the annotation ${key} is for ${other}, but ${conflict}`, leave)
+  const cause = `the annotation ${key} asks ${other} for ${special.meaning}, but ${conflict}`
+  return warning(cause, `remove it, and ${special.fix}; otherwise ${leave}`)
 }
 
 /** The addresses in `spec.externalIPs`, except those that the Service also has or requests as a load balancer. */
@@ -77,7 +71,7 @@ export function unannouncedExternalIPs(service: Service, poolAt: PoolAt): Findin
   })
 }
 
-/** Of a list with commas, or of a JSON array as Calico takes it. */
+/** The addresses of a list with commas, or of a JSON array as Calico takes it. */
 function addressesIn(text = ''): Address[] {
   return text.split(/[\s,"[\]]+/).flatMap(part => parseAddress(part) ?? [])
 }

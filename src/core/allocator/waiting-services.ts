@@ -1,8 +1,7 @@
 import type { Family } from '../ip/index.ts'
 import { byAge, type Service } from '../kubernetes/service.ts'
 import { admits } from './admission.ts'
-import type { LeaseWish } from './leases.ts'
-import type { Need } from './refusal.ts'
+import type { GrantWish, Need } from './refusal.ts'
 import { choiceOf } from './request.ts'
 import { possibleGroups } from './share.ts'
 import { clashingPort, type Holding } from './space.ts'
@@ -14,7 +13,8 @@ interface Waiter {
   readonly choice: number
   readonly holding: Holding
   readonly needs: readonly Need[]
-  readonly tokens: readonly string[]
+  /** The names of the queues in which the Service stands. */
+  readonly queueNames: readonly string[]
 }
 
 /**
@@ -24,7 +24,10 @@ interface Waiter {
  */
 export class WaitingServices {
   readonly #waiters = new Map<string, Waiter>()
-  /** The waiting Services of each token, in order. */
+  /**
+   * A queue is named after what its Services wait for, such as `pool ipv4 blue`, so a freed address is offered to three
+   * queues and not to every Service. An address in use is offered to queues that have its sharing group appended.
+   */
   readonly #queues = new Map<string, Waiter[]>()
   readonly #openings = new Map<string, { place: Place; tried?: Waiter }>()
   readonly #again = new Set<string>()
@@ -33,26 +36,23 @@ export class WaitingServices {
     return this.#waiters.has(key)
   }
 
-  /** The Services that wait for a DHCP lease, in order. */
-  forLeases(): LeaseWish[] {
-    return (this.#queues.get('lease') ?? []).map(({ holding, needs }) => {
-      const { pool, group, requested } = needs.find(need => need.kind === 'lease')!
-      return { service: holding.key, pool, group, requested }
-    })
+  /** The Services that wait for a grant, in order. */
+  forGrants(): GrantWish[] {
+    return (this.#queues.get('grant') ?? []).map(({ needs }) => needs.find(need => need.kind === 'grant')!.wish)
   }
 
   /** Replaces what the Service waits for. */
   add(service: Service, holding: Holding, needs: readonly Need[]): void {
     this.forget(service.key)
-    const bases = [...new Set(needs.map(needToken))]
+    const bases = [...new Set(needs.map(queueNameOf))]
     const groups = possibleGroups(holding.share)
-    const tokens = bases.flatMap(base => [base, ...groups.map(group => `${base} ${group}`)])
-    const waiter = { service, choice: choiceOf(service), holding, needs, tokens }
+    const queueNames = bases.flatMap(base => [base, ...groups.map(group => `${base} ${group}`)])
+    const waiter = { service, choice: choiceOf(service), holding, needs, queueNames }
     this.#waiters.set(service.key, waiter)
-    for (const token of tokens) {
-      const queue = this.#queues.get(token) ?? []
+    for (const name of queueNames) {
+      const queue = this.#queues.get(name) ?? []
       queue.splice(firstAfter(queue, waiter), 0, waiter)
-      this.#queues.set(token, queue)
+      this.#queues.set(name, queue)
     }
   }
 
@@ -60,10 +60,10 @@ export class WaitingServices {
     const waiter = this.#waiters.get(key)
     if (waiter === undefined) return
     this.#waiters.delete(key)
-    for (const token of waiter.tokens) {
-      const queue = this.#queues.get(token)!
+    for (const name of waiter.queueNames) {
+      const queue = this.#queues.get(name)!
       queue.splice(firstAfter(queue, waiter) - 1, 1)
-      if (queue.length === 0) this.#queues.delete(token)
+      if (queue.length === 0) this.#queues.delete(name)
     }
   }
 
@@ -100,7 +100,7 @@ export class WaitingServices {
     const use = place.state.spaces[place.family].uses.get(place.rank)
     if (use !== undefined && use.group === '') return undefined
     let first: Waiter | undefined
-    for (const base of placeTokens(place)) {
+    for (const base of queueNamesAt(place)) {
       const queue = this.#queues.get(use === undefined ? base : `${base} ${use.group}`) ?? []
       const found = firstThat(queue, after, waiter => couldUse(waiter, place))
       if (found && (first === undefined || inOrder(found, first) < 0)) first = found
@@ -109,7 +109,7 @@ export class WaitingServices {
   }
 }
 
-function needToken(need: Need): string {
+function queueNameOf(need: Need): string {
   switch (need.kind) {
     case 'auto':
       return `auto ${need.family}`
@@ -117,18 +117,18 @@ function needToken(need: Need): string {
       return `pool ${need.family} ${need.pool}`
     case 'address':
       return `address ${need.family} ${need.value}`
-    case 'lease':
-      return 'lease'
+    case 'grant':
+      return 'grant'
   }
 }
 
-function placeTokens({ state, family, rank }: Place): string[] {
+function queueNamesAt({ state, family, rank }: Place): string[] {
   const { pool, spaces } = state
-  const tokens = [`address ${family} ${spaces[family].addressAt(rank)}`, `pool ${family} ${pool.name}`]
-  return pool.autoAssign ? [...tokens, `auto ${family}`] : tokens
+  const names = [`address ${family} ${spaces[family].addressAt(rank)}`, `pool ${family} ${pool.name}`]
+  return pool.autoAssign ? [...names, `auto ${family}`] : names
 }
 
-/** A quick check. It may be wrong when it returns true, but not when it returns false. */
+/** This quick check may be wrong when it returns true, but not when it returns false. */
 function couldUse({ service, holding, needs }: Waiter, { state, family, rank }: Place): boolean {
   const use = state.spaces[family].uses.get(rank)
   if (use !== undefined && clashingPort(use, holding) !== undefined) return false

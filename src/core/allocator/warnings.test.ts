@@ -13,7 +13,7 @@ const external = (key: string, port: number, protocol = 'TCP'): UsedRange => ({
 })
 
 function outcome(change: Partial<Service> & { ips?: string[] }, used: UsedRange[] = []) {
-  const allocator = new Allocator()
+  const allocator = new Allocator({})
   allocator.setPools([pool], used)
   const result = reconcileService(allocator, aService({ ips: [], ...change }))
   const warnings = result.events.filter(({ type }) => type === 'Warning')
@@ -39,7 +39,7 @@ test('other ports, the own external IP and other addresses cause no warning', ()
 
 test('an external IP is no fault of the pool, but a change of its ports is noticed', () => {
   assert.deepEqual(clusterUseProblems([pool], [external('d/dns', 80)]), [])
-  const allocator = new Allocator()
+  const allocator = new Allocator({})
   const changes = [80, 80, 53].map(port => allocator.setPools([pool], [external('d/dns', port)]).changed)
   assert.deepEqual(changes, [true, false, true])
 })
@@ -98,7 +98,6 @@ test('a requested address with a prefix length is told so', () => {
 const REQUESTS_OF_OTHERS: [value: string, advice: RegExp][] = [
   ['192.0.2.14', /^MetalLB does not read .* 192.0.2.14 is in its pool p: to get it, use metallb.io\/loadBalancerIPs;/],
   ['2001:db8::1, 192.0.2.14', /192.0.2.14 is in its pool p/],
-  ['0.0.0.0', /asks kube-vip for DHCP.*: remove it, and for DHCP use a pool with metallb.io\/dhcp-interface;/],
 ]
 for (const [value, advice] of REQUESTS_OF_OTHERS)
   test(`a Service that asks kube-vip for ${value} is told how to ask MetalLB`, () => {
@@ -109,9 +108,4 @@ test('spec.loadBalancerIP asks MetalLB too, if the address is in a pool', () => 
   const codesFor = (ip: string) => outcome({ loadBalancerIP: ip, annotations: { 'lbipam.cilium.io/ips': ip } }).codes
   assert.deepEqual(codesFor('192.0.2.14'), [])
   assert.deepEqual(codesFor('198.51.100.9'), ['notInAnyPool', 'otherLoadBalancer'])
-})
-
-test('a Service that requests 0.0.0.0 is told to remove the request', () => {
-  const [event] = outcome({ loadBalancerIP: '0.0.0.0' }).warnings
-  assert.match(event!.message, /0.0.0.0 means DHCP to other load balancers, and is in no pool: remove the request/)
 })

@@ -5,12 +5,11 @@ import type { Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
 import { clusterUseWarning } from './cluster-use.ts'
-import { heldAs } from './host-parts.ts'
 import { otherLoadBalancer, unannouncedExternalIPs } from './unread-requests.ts'
 
 /** `addresses` are those that the Service has or gets. */
 export function allocationWarnings(allocator: Allocator, service: Service, addresses: readonly Address[]): Reason[] {
-  const poolAt = (address: Address) => allocator.poolAt(address)
+  const { poolAt, sources } = allocator
   const external = unannouncedExternalIPs(service, poolAt).map(
     ({ path, message, hint }): Reason => ({
       code: 'externalIPNotAnnounced',
@@ -20,17 +19,16 @@ export function allocationWarnings(allocator: Allocator, service: Service, addre
   if (service.type !== 'LoadBalancer') return external
   const used = addresses.flatMap(
     address =>
-      clusterUseWarning(address, service, allocator.clusterUsersOf(heldAs(allocator, address, service) ?? address)) ??
-      [],
+      clusterUseWarning(address, service, allocator.clusterUsersOf(allocator.listedAs(address, service))) ?? [],
   )
   const unknown = unknownAnnotations('Service', service).map(
     ({ message, hint }): Reason => ({ code: 'unknownAnnotation', ...worded({ statement: message, fix: hint }) }),
   )
-  const held = addresses.map(address => heldAs(allocator, address, service) ?? address)
+  const held = addresses.map(address => allocator.listedAs(address, service))
   const split = allocator.sharingKeys.splitWarnings(
     service,
     allocator.allocationOf(service.key)?.addresses ?? held,
     poolAt,
   )
-  return [...used, ...split, ...unknown, ...external, ...otherLoadBalancer(service, poolAt)]
+  return [...used, ...split, ...unknown, ...external, ...otherLoadBalancer(service, poolAt, sources.grants)]
 }

@@ -1,5 +1,5 @@
 /** Which leases the controller creates, changes, releases and deletes. */
-import type { LeaseWish } from '../allocator/index.ts'
+import type { GrantWish } from '../allocator/index.ts'
 import type { Pool } from '../config/index.ts'
 import type { Hash } from '../election/index.ts'
 import { type Address, rangeContains } from '../ip/index.ts'
@@ -17,7 +17,7 @@ export interface LeaseFacts {
   /** By name. */
   readonly leases: ReadonlyMap<string, DhcpLease>
   /** The Services that wait for a lease, the oldest first. */
-  readonly wishes: readonly LeaseWish[]
+  readonly wishes: readonly GrantWish[]
   readonly pools: readonly Pool[]
   readonly hash: Hash
   /** Whether the allocator has given the address to a Service. */
@@ -78,13 +78,13 @@ function wantedRequests(facts: LeaseFacts): Map<string, LeaseRequest> {
   return new Map([...asking.values()].map(request => [request.name, request]))
 }
 
-function topicOf({ service, pool, group, requested }: LeaseWish): string {
+function topicOf({ service, pool, group, requested }: GrantWish): string {
   if (requested !== undefined) return `address ${requested.value}`
   return group === '' ? `service ${service}` : `group ${pool} ${group}`
 }
 
 /** A Service needs a further lease if it requests several addresses, or if others still use its first one. */
-function requestFor({ service, pool, requested }: LeaseWish, facts: LeaseFacts): LeaseRequest | undefined {
+function requestFor({ service, pool, requested }: GrantWish, facts: LeaseFacts): LeaseRequest | undefined {
   const dhcp = facts.pools.find(({ name }) => name === pool)?.dhcp
   if (dhcp === undefined) return undefined
   let number = 1

@@ -1,6 +1,6 @@
 export { type LeaseChange, leaseChanges } from './changes.ts'
-
 export * from './lease.ts'
+export { LeaseGrants } from './lease-grants.ts'
 export { offerObjection, type Surroundings, suggestedAddress } from './offers.ts'
 export { isSameRenewal, withRenewalAt } from './own-time.ts'
 export { standbyDelayMs, takeoverDelayMs } from './turns.ts'

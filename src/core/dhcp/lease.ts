@@ -1,5 +1,4 @@
 /** A DHCP lease of a Service, as the cluster stores it. Stored times are milliseconds since 1970. */
-import type { KnownLease } from '../allocator/index.ts'
 import { type Address, formatAddress, type Mac } from '../ip/index.ts'
 import { formatTimestamp } from '../kubernetes/timestamp.ts'
 
@@ -17,7 +16,7 @@ export interface ClientIdentity {
 export interface LeaseRequest extends ClientIdentity {
   /** The name of the DHCPLease. */
   readonly name: string
-  /** `namespace/name` of the Service that it is made for. Others may share the address, and outlive that Service. */
+  /** `namespace/name` of the Service that the lease is made for. Others may share the address, and outlive that Service. */
   readonly service: string
   readonly pool: string
   readonly interface: string
@@ -74,7 +73,16 @@ export interface DhcpLease extends LeaseRequest, LeaseStatus {
   readonly release: boolean
 }
 
-/** The lease as the allocator sees it. */
+/** What decides whether a Service may hold the address of a lease. */
+export interface KnownLease {
+  /** The key of the Service that the lease was made for. */
+  readonly service: string
+  /** Absent while the server has granted none. */
+  readonly address?: Address | undefined
+  /** Why there is no address, if that is known. */
+  readonly problem?: string | undefined
+}
+
 export function knownLeaseOf({ service, release, binding, problem }: DhcpLease): KnownLease {
   if (release) return { service }
   return binding === undefined ? { service, problem: problem?.message } : { service, address: binding.address }

@@ -1,6 +1,6 @@
 /**
  * When a node acts on a lease. One node comes first, and the others follow if the stored lease does not change. So it
- * does not matter why that node fails: it may be dead, lack the interface, or run a release without DHCP.
+ * does not matter why that node fails: it may be dead, lack the interface, or run upstream's speaker.
  */
 import { type Binding, type DhcpLease, overdueAt } from './lease.ts'
 

@@ -1,5 +1,6 @@
 /** An IP address: its family and its numeric value. Without zone. IPv4-mapped IPv6 text becomes an IPv4 address. */
 export type Family = 'ipv4' | 'ipv6'
+export const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']
 
 export interface Address {
   readonly family: Family

@@ -1,4 +1,5 @@
 export * from './addresses.ts'
 export * from './choice.ts'
 export * from './findings.ts'
+export * from './host-parts.ts'
 export * from './model.ts'

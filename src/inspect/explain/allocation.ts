@@ -1,5 +1,7 @@
 /** Explains why a Service has its address or none, and compares this with its status and the controller's state. */
+
 import type { ServiceResource } from '../../api/index.ts'
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import {
   ALLOCATED_CONDITION,
   type AllocationExplained,
@@ -16,7 +18,7 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import type { Reason } from '../../core/reasons/reason.ts'
-import { addressesInUse, type Cluster, knownLeases, leasesOf, misplacedReasons, podsOf } from '../source/index.ts'
+import { addressesInUse, type Cluster, leaseGrants, leasesOf, misplacedReasons, podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'
 
 /** Why the controller cannot be working, from its Pods and its Lease. Undefined if there is no such sign. */
@@ -99,11 +101,9 @@ function byStatus({ ingress, key }: Service, { services }: Cluster): AllocationE
  * those of the controller's class.
  */
 export function allocatorOf(cluster: Cluster, { pools }: Config, services: readonly Service[]) {
-  const allocator = new Allocator()
+  const allocator = new Allocator({ ...ADDRESS_SOURCES, grants: leaseGrants(cluster) })
   const lbClass = services[0] && (services[0].loadBalancerClass ?? '')
   allocator.setPools(pools, addressesInUse(cluster, lbClass))
-  const leases = knownLeases(cluster)
-  if (leases !== undefined) allocator.setLeases(leases)
   return { allocator, refused: restoreAllocations(allocator, services).refused }
 }
 

@@ -11,7 +11,7 @@ import {
   addressesInUse,
   type Cluster,
   installedClass,
-  knownLeases,
+  leaseGrants,
   misplacedProblems,
   parsedConfig,
 } from '../source/index.ts'
@@ -70,7 +70,7 @@ export function* planSteps(
     used,
     before,
     lbClass,
-    knownLeases(cluster),
+    leaseGrants(cluster),
     earlier?.services.map(parseService),
   )
   yield

@@ -1,9 +1,9 @@
 /** Calculates which addresses the controller would assign. */
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import {
   type AllocationResult,
   Allocator,
   allocationOrder,
-  type KnownLease,
   reconcileService,
   restoreAllocations,
   type UsedRange,
@@ -21,7 +21,7 @@ export interface Prediction {
 }
 
 /**
- * `used`: addresses that the cluster itself uses. `leases`: those of DHCP, if they are known. `earlier`: the Services
+ * `used`: addresses that the cluster itself uses. `grants`: the cluster's DHCP leases. `earlier`: the Services
  * before a change. A running controller knows which Service was edited, and judges it more strictly than after a start.
  */
 export function predict(
@@ -29,12 +29,11 @@ export function predict(
   used: readonly UsedRange[],
   services: readonly Service[],
   lbClass: string,
-  leases?: readonly KnownLease[],
+  grants = ADDRESS_SOURCES.grants,
   earlier: readonly Service[] = [],
 ): Prediction {
-  const allocator = new Allocator()
+  const allocator = new Allocator({ ...ADDRESS_SOURCES, grants })
   allocator.setPools(pools, used)
-  if (leases !== undefined) allocator.setLeases(leases)
   const ours = services.filter(service => handlesClass(service, lbClass))
   restoreAllocations(allocator, beforeEdits(ours, earlier))
   // An edit may be what lets a Service keep its address in the new pools.

@@ -1,23 +1,21 @@
 /** The DHCP leases of a cluster. */
 import { type DHCPLeaseResource, parseDhcpLease } from '../../api/index.ts'
-import type { KnownLease } from '../../core/allocator/index.ts'
-import { type DhcpLease, knownLeaseOf } from '../../core/dhcp/index.ts'
+import { type DhcpLease, knownLeaseOf, LeaseGrants } from '../../core/dhcp/index.ts'
 import type { Service } from '../../core/kubernetes/service.ts'
 import type { Cluster } from './cluster.ts'
 
 /** `metallbctl status` asks for the leases of every Service. */
 const parsed = new WeakMap<readonly DHCPLeaseResource[], DhcpLease[]>()
 
-/** Undefined if they were not read. */
+/** Undefined if the leases were not read. */
 export function allLeases({ dhcpLeases }: Cluster): DhcpLease[] | undefined {
   if (dhcpLeases === undefined) return undefined
   if (!parsed.has(dhcpLeases)) parsed.set(dhcpLeases, dhcpLeases.map(parseDhcpLease))
   return parsed.get(dhcpLeases)
 }
 
-/** Undefined if they were not read. */
-export function knownLeases(cluster: Cluster): KnownLease[] | undefined {
-  return allLeases(cluster)?.map(knownLeaseOf)
+export function leaseGrants(cluster: Cluster): LeaseGrants {
+  return new LeaseGrants(allLeases(cluster)?.map(knownLeaseOf))
 }
 
 /** The leases of the Service's addresses, and those that are still being requested for it. */

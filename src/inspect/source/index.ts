@@ -15,7 +15,7 @@ export {
   unreadTexts,
 } from './cluster.ts'
 export { type ClusterObjects, readLive } from './configuration.ts'
-export { allLeases, knownLeases, leasesOf } from './dhcp.ts'
+export { allLeases, leaseGrants, leasesOf } from './dhcp.ts'
 export { factOf, ifReadable, tried } from './fact.ts'
 export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'

@@ -2,6 +2,7 @@
  * What `diagnose` finds wrong with a Service without sending a packet, although the Service is announced. These are
  * warnings, because some clients reach it.
  */
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import { Allocator, allocationWarnings } from '../../core/allocator/index.ts'
 import { poolOf } from '../../core/announcement/index.ts'
 import type { Config } from '../../core/config/index.ts'
@@ -74,7 +75,7 @@ function ofAggregates(judged: readonly Judged[], config: Config): Found[] {
 function ofAllocator(judged: readonly Judged[], cluster: Cluster, { pools }: Config): Found[] {
   const withExternalIPs = cluster.services.filter(({ spec }) => spec?.externalIPs?.length)
   const used = addressesInUse({ ...cluster, services: withExternalIPs, configurationStates: [] })
-  const allocator = new Allocator()
+  const allocator = new Allocator(ADDRESS_SOURCES)
   allocator.setPools(
     pools,
     used.filter(({ isOfNode }) => !isOfNode),

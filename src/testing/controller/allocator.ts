@@ -1,4 +1,5 @@
 /** Builders for tests that call the allocator directly, without a controller. */
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import { Allocator, reconcileService, restoreAllocations } from '../../core/allocator/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { formatAddress, parseAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
@@ -27,7 +28,7 @@ export function annotated(values: Record<string, string>): Pick<Service, 'annota
 
 /** An allocator as after a start: the Services have the addresses in their status. */
 export function allocatorOf(pools: readonly Pool[], services: readonly Service[] = [], now?: () => number): Allocator {
-  const allocator = new Allocator(now)
+  const allocator = new Allocator(ADDRESS_SOURCES, now)
   allocator.setPools(pools)
   restoreAllocations(allocator, services)
   return allocator

@@ -1,8 +1,10 @@
 /** A controller, speakers and a DHCP server on one simulated network, in simulated time. */
+
 import { sha256 } from '../../adapters/system/hash.ts'
 import { dhcpLeases, nodes, type ServiceResource, services } from '../../api/index.ts'
 import { LeaseController } from '../../control/controller/dhcp/index.ts'
 import { ServiceController } from '../../control/controller/services/index.ts'
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import { DhcpClients } from '../../control/speaker/dhcp/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { type Address, formatAddress, type Mac } from '../../core/ip/index.ts'
@@ -105,7 +107,7 @@ export class DhcpSetup {
     const { kube, recorder, metrics } = this
     const clock = this.#clockOf('controller')
     const common = { services: kube.informer(services), clock, recorder, metrics, log: silent }
-    const allocation = new ServiceController({ ...common, api: kube, lbClass: '' })
+    const allocation = new ServiceController({ ...common, api: kube, lbClass: '', sources: ADDRESS_SOURCES })
     const cache = kube.informer(dhcpLeases)
     const leases = new LeaseController({
       ...common,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { configMaps, nodes, type ServiceResource, services } from '../../api/index.ts'
 import { ServiceController } from '../../control/controller/services/index.ts'
+import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import { ClusterUse } from '../../control/shared/cluster-use/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import { parseAddressEntry } from '../../core/ip/index.ts'
@@ -105,6 +106,7 @@ export class ServiceSetup {
       metrics,
       clock,
       lbClass,
+      sources: ADDRESS_SOURCES,
       active,
       leads,
       arePoolsBehind,

@@ -1,12 +1,14 @@
 /** Keeps the DHCPLeases and the allocator in agreement, for one term of leadership. */
 import { type DHCPLeaseResource, parseDhcpLease, type ServiceResource } from '../../../api/index.ts'
-import type { Allocator, KnownLease } from '../../../core/allocator/index.ts'
+import type { Allocator } from '../../../core/allocator/index.ts'
 import { Subscriptions } from '../../../core/collections/listeners.ts'
 import {
   type Binding,
   type DhcpLease,
   isSameRenewal,
+  type KnownLease,
   knownLeaseOf,
+  LeaseGrants,
   leaseChanges,
   withRenewalAt,
 } from '../../../core/dhcp/index.ts'
@@ -110,7 +112,7 @@ export class LeaseController {
     this.#passSoon()
     if (held === undefined) return
     const isFull = allocator.usage(held.pool)?.available.ipv4 === 0n
-    for (const { service, pool, group, requested } of allocator.waiting.forLeases()) {
+    for (const { service, pool, group, requested } of allocator.waiting.forGrants()) {
       const isSharer = group !== '' && [held.share.group, held.share.groupOfKey].includes(group)
       const isRival = held.addresses.some(({ value }) => value === requested?.value)
       if (pool === held.pool && (isFull || isSharer || isRival)) this.#options.allocation.requeue(service)
@@ -132,7 +134,7 @@ export class LeaseController {
     let shown: ReadonlySet<string | undefined> | undefined
     const changes = leaseChanges({
       leases: this.#leases,
-      wishes: allocator.waiting.forLeases(),
+      wishes: allocator.waiting.forGrants(),
       pools: allocator.pools,
       hash,
       isHeld: address => allocator.holdersOf(address).length > 0,
@@ -173,7 +175,7 @@ export class LeaseController {
     const changed = [...told, ...(before ?? [])].filter(([name]) => !isSame(before?.get(name), told.get(name)))
     this.#told = told
     if (before !== undefined && changed.length === 0) return told
-    const unleased = allocation.allocator.setLeases([...told.values()])
+    const unleased = allocation.allocator.setGrants(new LeaseGrants([...told.values()]))
     const concerned = new Set([...changed.map(([, { service }]) => service), ...unleased])
     const existing = [...concerned].filter(key => services.get(refOf(key)) !== undefined)
     for (const key of existing) this.#undecided.add(key)

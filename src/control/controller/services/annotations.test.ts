@@ -160,7 +160,7 @@ test('without conditions no record stays in the status, where it would become ou
   assert.deepEqual(stored(setup), { annotations: BOTH, records: undefined })
 })
 
-test('a copy that 0.2.0 has updated after a rollback is no dispute', async () => {
+test('a stored copy that is newer than the record in the status is no dispute', async () => {
   const setup = await setUp()
   await setup.controller.stop()
   const { metadata, spec, status } = setup.resource('A')

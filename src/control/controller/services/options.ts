@@ -1,5 +1,5 @@
 import type { ConfigMapResource, ServiceResource } from '../../../api/index.ts'
-import type { PoolUsage } from '../../../core/allocator/index.ts'
+import type { AddressSources, PoolUsage } from '../../../core/allocator/index.ts'
 import type { Informer, KubeApi, Metrics } from '../../../ports/index.ts'
 import type { ClusterUse } from '../../shared/cluster-use/index.ts'
 import type { RecordKeeperOptions } from '../records/index.ts'
@@ -8,6 +8,7 @@ export interface ServiceControllerOptions extends RecordKeeperOptions {
   readonly services: Informer<ServiceResource>
   readonly api: KubeApi
   readonly metrics: Metrics
+  readonly sources: AddressSources
   /** `--lb-class`. Empty: Services without a class. */
   readonly lbClass: string
   /** Whether this process leads from the start. False if it first has to get the Lease. Default true. */

@@ -62,14 +62,14 @@ export class ServiceReconciler {
   #ended = false
 
   constructor(context: ReconcilerContext) {
-    const { clock, recorder, log, metrics } = context.options
+    const { clock, recorder, log, metrics, sources } = context.options
     this.#context = context
     this.#reporter = new ServiceReporter(recorder, log)
     this.#pending = new PendingServices(metrics)
     this.#rewrites = new RewriteLimiter(clock)
     this.#backfill = new Backfill(clock, key => context.requeue(key, 0))
     this.#records = new RecordKeeper(context.options)
-    this.allocator = new Allocator(() => clock.monotonic())
+    this.allocator = new Allocator(sources, () => clock.monotonic())
   }
 
   /** This process stops, or another one leads now. Started decisions are not written. */

@@ -5,6 +5,7 @@ import { POOL_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import type { KubeApi } from '../../../ports/index.ts'
 import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
 import { FakeLog } from '../../../testing/system/fake-log.ts'
+import { ADDRESS_SOURCES } from '../../shared/address-sources.ts'
 import { webhookHandlers } from './index.ts'
 
 const NAMESPACE = 'metallb-system'
@@ -29,7 +30,13 @@ async function warningsOn(request: object, kube: Pick<KubeApi, 'list'>): Promise
     namespace: NAMESPACE,
     parse: {},
     log: new FakeLog(),
-    poolUsers: { services: { list: () => SERVICES }, lbClass: '', returnGrace: '1m', noPoolsGrace: 'unlimited' },
+    poolUsers: {
+      services: { list: () => SERVICES },
+      lbClass: '',
+      sources: ADDRESS_SOURCES,
+      returnGrace: '1m',
+      noPoolsGrace: 'unlimited',
+    },
   })
   const { body } = await handlers['/validate-metallb-io-v1beta1-ipaddresspool']!({
     apiVersion: 'admission.k8s.io/v1',

@@ -1,6 +1,6 @@
 /** Warns of a deletion or an edit of a pool that takes addresses from Services. */
 import { type ConfigSnapshot, parseConfig, parseService, recordsOf, type ServiceResource } from '../../../api/index.ts'
-import { Allocator, restoreAllocations } from '../../../core/allocator/index.ts'
+import { type AddressSources, Allocator, restoreAllocations } from '../../../core/allocator/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import { handlesClass, type Service } from '../../../core/kubernetes/service.ts'
 import { recordOf } from '../../../core/kubernetes/service-records.ts'
@@ -11,6 +11,7 @@ export interface PoolUsers {
   /** A cache, because a list of all Services can take longer than a webhook may. */
   readonly services: Pick<Informer<ServiceResource>, 'list'>
   readonly lbClass: string
+  readonly sources: AddressSources
   /** `--pool-return-grace` and `--no-pools-grace`, as written. */
   readonly returnGrace: string
   readonly noPoolsGrace: string
@@ -35,7 +36,7 @@ export function editWarnings(
   poolUsers: PoolUsers,
 ): string[] {
   const users = usersOf(pool, poolUsers).map(parseService)
-  const [had, has] = [addressCounts(before, users), addressCounts(after, users)]
+  const [had, has] = [before, after].map(snapshot => addressCounts(snapshot, users, poolUsers.sources))
   if (had === undefined || has === undefined) return []
   const keys = users.filter((_, index) => has[index]! < had[index]!).map(({ key }) => key)
   if (keys.length === 0) return []
@@ -46,10 +47,14 @@ export function editWarnings(
 }
 
 /** How many addresses of its status each Service can keep. Undefined if the pools are invalid. */
-function addressCounts({ pools, namespaces }: ConfigSnapshot, services: readonly Service[]): number[] | undefined {
+function addressCounts(
+  { pools, namespaces }: ConfigSnapshot,
+  services: readonly Service[],
+  sources: AddressSources,
+): number[] | undefined {
   const parsed = parseConfig({ pools, namespaces })
   if ('problems' in parsed) return undefined
-  const allocator = new Allocator()
+  const allocator = new Allocator(sources)
   allocator.setPools(parsed.config.pools)
   restoreAllocations(allocator, services)
   return services.map(({ key }) => allocator.allocationOf(key)?.addresses.length ?? 0)

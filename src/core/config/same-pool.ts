@@ -1,6 +1,4 @@
-import type { Pool } from '../config/index.ts'
-import { networksOf } from '../link-prefix/index.ts'
-import type { UsedPart } from './cluster-use.ts'
+import type { Pool } from './model.ts'
 
 /** Whether two pools are the same for allocation. The notation of their entries does not matter. */
 export function samePool(a: Pool, b: Pool): boolean {
@@ -18,22 +16,7 @@ function poolText(pool: Pool): string {
   const reserved = limits.reservations?.map(({ range, owner, note }) => [`${range.first}-${range.last}`, owner, note])
   const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort()]
   const flags = [limits.exclusive, limits.shareWithinNamespace, limits.shareLocalServices, limits.dhcp]
-  const prefixes = limits.linkPrefix && [limits.linkPrefix.interface, networksOf(pool).join()]
+  const link = limits.linkPrefix
+  const prefixes = link && `${link.interface} ${link.current} ${link.old.map(({ network }) => network)}`
   return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, prefixes, flags])
-}
-
-/** Whether Services that had an address in the first pool must be checked again in the second. */
-export function mayRefuseHolders(before: Pool, after: Pool): boolean {
-  if (before.shareLocalServices && !after.shareLocalServices) return true
-  return after.shareWithinNamespace === true || after.dhcp !== undefined
-}
-
-export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean {
-  return a === b || (a.length === b.length && useText(a) === useText(b))
-}
-
-function useText(use: readonly UsedPart[]): string {
-  return JSON.stringify(
-    use.map(({ range: { family, first, last }, by, external }) => [`${family} ${first}-${last}`, by, external]),
-  )
 }

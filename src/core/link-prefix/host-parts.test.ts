@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { allocate, allocatorOf, annotated, dualStack, range, service } from '../../testing/controller/allocator.ts'
 import { FIRST, followingPool, SECOND, THIRD } from '../../testing/controller/link-prefix.ts'
 import { aPool } from '../../testing/speaker/cluster-state.ts'
-import { explainAllocation, reconcileService } from './index.ts'
+import { explainAllocation, reconcileService } from '../allocator/index.ts'
 
 const V6 = { clusterIPs: ['fd96::10'] }
 const FROM_POOL = annotated({ 'ip-allocated-from-pool': 'p' })
