@@ -7,7 +7,7 @@ import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, sameUse, type UsedRange } from './cluster-use.ts'
 import { holdersWithoutGrant } from './grants.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
-import { shownIngress, withListedAddresses, without } from './ingress.ts'
+import { shownAddresses, withListedAddresses, without } from './ingress.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -250,7 +250,7 @@ export class Allocator {
    * `assign` decides.
    */
   setAside(service: Service): void {
-    const shown = shownIngress(withListedAddresses(this, service)).filter(address => address !== undefined)
+    const shown = shownAddresses(withListedAddresses(this, service))
     const addresses = shown.filter(address => this.covers(address) && this.holdersOf(address).length === 0)
     if (addresses.length === 0 || this.#held.has(service.key)) return
     const places = this.#table.placesOf(addresses)

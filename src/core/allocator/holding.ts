@@ -35,9 +35,9 @@ export function useAt({ state, family, rank }: Place): Use | undefined {
 
 /** The other Services on an address that cannot share it with a Service. */
 interface Conflicts {
-  /** The Service has to yield to these. */
+  /** The Service has to yield to these holders. */
   readonly staying: readonly Holding[]
-  /** These have to yield to the Service. */
+  /** These holders have to yield to the Service. */
   readonly yielding: readonly Holding[]
 }
 

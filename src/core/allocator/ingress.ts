@@ -8,6 +8,10 @@ export function shownIngress({ ingress }: Service): (Address | undefined)[] {
   return ingress.filter(({ text }) => text !== '').map(({ address }) => address)
 }
 
+export function shownAddresses({ ingress }: Service): Address[] {
+  return ingress.flatMap(({ address }) => address ?? [])
+}
+
 /** The Service with the addresses in its status as their pools list them. Several may be mapped from one. */
 export function withListedAddresses(
   allocator: { listedAs(address: Address, service: Service): Address },
@@ -29,8 +33,12 @@ export function hasBothFamilies(addresses: readonly (Address | undefined)[]): bo
   return new Set(addresses.flatMap(address => address?.family ?? [])).size > 1
 }
 
+export function isAmong(addresses: readonly Address[], address: Address): boolean {
+  return addresses.some(other => sameAddress(other, address))
+}
+
 export function without(addresses: readonly Address[], others: readonly Address[]): Address[] {
-  return addresses.filter(address => !others.some(other => sameAddress(address, other)))
+  return addresses.filter(address => !isAmong(others, address))
 }
 
 /** The current addresses of the families that the Service still requests. */

@@ -6,7 +6,7 @@
 import { type Address, formatAddress, parseAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
-import { shownIngress, without } from './ingress.ts'
+import { shownAddresses, without } from './ingress.ts'
 import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 
 /** More than a status ever has: 8 of each family, and the same under earlier mappings. */
@@ -27,7 +27,7 @@ export function lastAddresses(service: Service): Address[] {
 export function allLastAddresses(service: Service): Address[] {
   if (service.type !== 'LoadBalancer') return []
   const isOurs = recordOf(service, 'pool') !== undefined
-  const shown = isOurs ? shownIngress(service).filter(address => address !== undefined) : []
+  const shown = isOurs ? shownAddresses(service) : []
   const recorded = recordedAddresses(service, 'lastIps')
   const hasMore = recorded.length > shown.length && without(shown, recorded).length === 0
   return hasMore ? recorded : shown

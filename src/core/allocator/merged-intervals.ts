@@ -1,3 +1,5 @@
+import { countLeading } from '../collections/sorted.ts'
+
 export interface Interval {
   readonly first: bigint
   readonly last: bigint
@@ -20,13 +22,7 @@ export class MergedIntervals {
 
   /** The last number of the interval that contains this one. */
   endAt(value: bigint): bigint | undefined {
-    let low = 0
-    for (let high = this.#sorted.length; low < high; ) {
-      const middle = (low + high) >> 1
-      if (this.#sorted[middle]!.first <= value) low = middle + 1
-      else high = middle
-    }
-    const found = this.#sorted[low - 1]
+    const found = this.#sorted[countLeading(this.#sorted, ({ first }) => first <= value) - 1]
     return found !== undefined && value <= found.last ? found.last : undefined
   }
 }

@@ -4,7 +4,7 @@ import { recordOf } from '../kubernetes/service-records.ts'
 import type { Reason } from '../reasons/reason.ts'
 import { excerpt } from '../text/excerpt.ts'
 import type { Allocator } from './allocator.ts'
-import { shownIngress, withListedAddresses } from './ingress.ts'
+import { shownAddresses, withListedAddresses } from './ingress.ts'
 import { lastAddresses } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { requestedAddresses, requestedPool } from './request.ts'
@@ -31,7 +31,7 @@ export function missingPool(allocator: Allocator, service: Service): string | un
 function ownAddresses(allocator: Allocator, service: Service): Address[] {
   if (service.ingress.length === 0 && recordOf(service, 'pool') !== undefined)
     return allocator.remembered.lastOf(service)
-  return shownIngress(withListedAddresses(allocator, service)).filter(address => address !== undefined)
+  return shownAddresses(withListedAddresses(allocator, service))
 }
 
 /** For `explain` and `plan`, which show what follows the grace period and do not know when it ends. */

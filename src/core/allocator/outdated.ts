@@ -2,7 +2,7 @@
 import type { Service } from '../kubernetes/service.ts'
 import { recordOf } from '../kubernetes/service-records.ts'
 import type { Allocator } from './allocator.ts'
-import { shownIngress, withListedAddresses, without } from './ingress.ts'
+import { shownAddresses, withListedAddresses, without } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
 import { selectAddresses } from './select-addresses.ts'
@@ -10,7 +10,7 @@ import { selectAddresses } from './select-addresses.ts'
 /** Whether a decision could take an address from the status, although the Service has not asked to move. */
 export function mayLoseAddress(allocator: Allocator, stored: Service): boolean {
   const service = withListedAddresses(allocator, stored)
-  const shown = shownIngress(service).filter(address => address !== undefined)
+  const shown = shownAddresses(service)
   if (service.type !== 'LoadBalancer' || shown.length === 0) return false
   const requested = requestedAddresses(service)
   const pool = requestedPool(service)

@@ -6,7 +6,7 @@ import type { AllocationCode, Reason } from '../reasons/reason.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
-import { inRequestedFamilies, shownIngress, withListedAddresses } from './ingress.ts'
+import { inRequestedFamilies, shownAddresses, shownIngress, withListedAddresses } from './ingress.ts'
 import { formatRecord, lastIpsOf } from './last-addresses.ts'
 import { graceReasons, missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
@@ -135,11 +135,10 @@ class Reconciliation {
 
   /** Leaves the status as it is, without counting its addresses as assigned. */
   #unchanged(result: AllocationResult['result']): AllocationResult {
-    const addresses = shownIngress(this.#service).filter(address => address !== undefined)
     return {
       ...this.#result.build([], result),
-      addresses: shownIngress(this.#stored).filter(address => address !== undefined),
-      joined: joinedAmong(addresses, this.#service.joined),
+      addresses: shownAddresses(this.#stored),
+      joined: joinedAmong(shownAddresses(this.#service), this.#service.joined),
       pool: recordOf(this.#service, 'pool'),
       changed: false,
     }

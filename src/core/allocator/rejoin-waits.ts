@@ -9,14 +9,14 @@ export const REJOIN_WAIT_MS = 15_000
 export interface FormerAllocation {
   readonly addresses: readonly Address[]
   readonly pool: string
-  /** Its status showed the addresses. Otherwise only its record names them, which a tenant can write. */
+  /** The Service's status showed the addresses. Otherwise only its record names them, which a tenant can write. */
   readonly isProven: boolean
-  /** Its turns on the addresses. Undefined if it lost them before this controller started. */
+  /** The Service's turns on the addresses. Undefined if it lost them before this controller started. */
   readonly turns: Turns | undefined
 }
 
 export interface RejoinWait extends FormerAllocation {
-  /** It holds no address meanwhile, so the pool does not count it. */
+  /** The Service holds no address meanwhile, so the pool does not count it. */
   readonly holdsNone: boolean
 }
 

@@ -7,7 +7,7 @@ import { type Address, formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Reason, ReasonCode } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
-import { inRequestedFamilies, shownIngress, without } from './ingress.ts'
+import { inRequestedFamilies, shownAddresses, without } from './ingress.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { type FormerAllocation, REJOIN_WAIT_MS } from './rejoin-waits.ts'
 import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
@@ -20,7 +20,7 @@ export class Rejoining {
   readonly #allocator: Allocator
   readonly #service: Service
   readonly #result: ResultBuilder
-  /** Those from before this reconciliation, in which the Service may lose its addresses. */
+  /** The Service's turns from before this reconciliation, in which the Service may lose its addresses. */
   readonly #turns: Turns | undefined
 
   constructor(allocator: Allocator, service: Service, result: ResultBuilder) {
@@ -66,7 +66,7 @@ export class Rejoining {
     const addresses = this.#allocator.remembered.lastOf(this.#service)
     const pool = addresses[0] && this.#allocator.poolAt(addresses[0])
     if (pool === undefined) return undefined
-    const shown = shownIngress(this.#service).filter(address => address !== undefined)
+    const shown = shownAddresses(this.#service)
     return { addresses, pool: pool.name, isProven: without(addresses, shown).length === 0, turns: this.#turns }
   }
 

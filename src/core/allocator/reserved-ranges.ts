@@ -1,3 +1,4 @@
+import { countLeading } from '../collections/sorted.ts'
 import type { Reservation } from '../config/index.ts'
 import { type Range, rangeSize } from '../ip/index.ts'
 
@@ -26,13 +27,7 @@ export class ReservedRanges {
 
   /** The reservation that contains the address. */
   at(value: bigint): Reservation | undefined {
-    let low = 0
-    for (let high = this.#sorted.length; low < high; ) {
-      const middle = (low + high) >> 1
-      if (this.#sorted[middle]!.range.first <= value) low = middle + 1
-      else high = middle
-    }
-    const found = this.#sorted[low - 1]
+    const found = this.#sorted[countLeading(this.#sorted, ({ range }) => range.first <= value) - 1]
     return found !== undefined && value <= found.range.last ? found : undefined
   }
 }

@@ -2,7 +2,7 @@ import type { Address } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
-import { withListedAddresses } from './ingress.ts'
+import { shownAddresses, withListedAddresses } from './ingress.ts'
 import { formerAddresses } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { byArrival } from './turns.ts'
@@ -23,7 +23,7 @@ export function restoreAllocations(allocator: Allocator, services: readonly Serv
   const refused: RestoredAllocations['refused'][number][] = []
   let held = 0
   for (const service of holders) {
-    const addresses = withListedAddresses(allocator, service).ingress.flatMap(({ address }) => address ?? [])
+    const addresses = shownAddresses(withListedAddresses(allocator, service))
     if (addresses.length === 0) continue
     const refusal = restore(allocator, service, addresses)
     if (refusal === undefined) held++

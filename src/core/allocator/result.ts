@@ -30,7 +30,7 @@ export interface AllocationCondition {
 export interface AllocationResult {
   /** The entries for `status.loadBalancer.ingress`, in order. */
   readonly addresses: readonly Address[]
-  /** Those of them that another Service had first, one of each family at most. */
+  /** The addresses that another Service had first, one of each family at most. */
   readonly joined: readonly Address[]
   /** The pool to record. Undefined: the record is removed. */
   readonly pool: string | undefined

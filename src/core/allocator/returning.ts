@@ -1,9 +1,9 @@
 /** Which addresses a Service remembers, and whether it gets them again. */
-import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import { type Address, formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'
 import type { Allocator } from './allocator.ts'
-import { without } from './ingress.ts'
+import { isAmong, without } from './ingress.ts'
 import { allLastAddresses, formerAddresses, recordedAddresses, withLost } from './last-addresses.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { addressesPerFamily, choiceOf, familyRequestOf, firstOfEachFamily, requestedPool } from './request.ts'
@@ -103,8 +103,4 @@ function isGranted(allocator: Allocator, service: Service, addresses: readonly A
 /** A request for certain addresses replaces the preference. */
 function preferred(allocator: Allocator, service: Service): Address[] {
   return choiceOf(service) === 0 ? [] : allocator.remembered.preferredBy(service)
-}
-
-function isAmong(addresses: readonly Address[], address: Address): boolean {
-  return addresses.some(other => sameAddress(other, address))
 }

@@ -1,3 +1,4 @@
+import { countLeading } from '../collections/sorted.ts'
 import type { Reservation } from '../config/index.ts'
 import { type Address, type Family, type Range, rangeSize } from '../ip/index.ts'
 import { addCounts, isBuggy, rangeCapacity } from './capacity.ts'
@@ -51,7 +52,7 @@ export class Space {
   readonly #free: FreeRanks
   /** By rank: how many Services remember it. */
   readonly #remembered = new Map<bigint, number>()
-  /** The free ranks that are not among those. */
+  /** The free ranks that no Service remembers. */
   readonly #unremembered: FreeRanks
   readonly #reserved: ReservedRanges
   /** Reserved addresses in use or in quarantine. */
@@ -181,13 +182,7 @@ export class Space {
 
   /** The numeric value of the address. */
   addressAt(rank: bigint): bigint {
-    let low = 0
-    for (let high = this.#ranges.length - 1; low < high; ) {
-      const middle = (low + high + 1) >> 1
-      if (this.#ranges[middle]!.rank <= rank) low = middle
-      else high = middle - 1
-    }
-    const range = this.#ranges[low]!
+    const range = this.#ranges[countLeading(this.#ranges, one => one.rank <= rank) - 1]!
     return range.first + (rank - range.rank)
   }
 
@@ -300,13 +295,15 @@ export class Space {
     use.group = group
     if (group === '') return
     const ranks = this.#shared.get(group) ?? []
-    ranks.splice(lowerBound(ranks, rank), 0, rank)
+    const index = countLeading(ranks, other => other < rank)
+    ranks.splice(index, 0, rank)
     this.#shared.set(group, ranks)
   }
 
   #unshare(group: string, rank: bigint): void {
     const ranks = this.#shared.get(group)!
-    ranks.splice(lowerBound(ranks, rank), 1)
+    const index = countLeading(ranks, other => other < rank)
+    ranks.splice(index, 1)
     if (ranks.length === 0) this.#shared.delete(group)
   }
 }
@@ -331,14 +328,4 @@ function commonGroup(use: Use, sharing: SharingRules): string {
   const groups = new Set([...use.holders.values()].map(({ share }) => groupIn(sharing, share)))
   const [group] = groups
   return groups.size === 1 ? group! : ''
-}
-
-function lowerBound(ranks: readonly bigint[], rank: bigint): number {
-  let low = 0
-  for (let high = ranks.length; low < high; ) {
-    const middle = (low + high) >> 1
-    if (ranks[middle]! < rank) low = middle + 1
-    else high = middle
-  }
-  return low
 }

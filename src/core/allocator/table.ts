@@ -1,3 +1,4 @@
+import { countLeading } from '../collections/sorted.ts'
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
 import type { Reason } from '../reasons/reason.ts'
@@ -88,13 +89,7 @@ export class PoolTable {
 
   #placeOf({ family, value }: Address): Place | undefined {
     const intervals = this.#intervals[family]
-    let low = 0
-    for (let high = intervals.length; low < high; ) {
-      const middle = (low + high) >> 1
-      if (intervals[middle]!.first <= value) low = middle + 1
-      else high = middle
-    }
-    const interval = intervals[low - 1]
+    const interval = intervals[countLeading(intervals, ({ first }) => first <= value) - 1]
     if (interval === undefined || value > interval.last) return undefined
     const { state, first, rank } = interval
     return { state, family, rank: rank + (value - first) }

@@ -1,3 +1,4 @@
+import { countLeading } from '../collections/sorted.ts'
 import type { Family } from '../ip/index.ts'
 import { byAge, type Service } from '../kubernetes/service.ts'
 import { admits } from './admission.ts'
@@ -144,13 +145,7 @@ function inOrder(a: Waiter, b: Waiter): number {
 
 /** The index of the first Service that comes after this one. */
 function firstAfter(queue: readonly Waiter[], waiter: Waiter): number {
-  let low = 0
-  for (let high = queue.length; low < high; ) {
-    const middle = (low + high) >> 1
-    if (inOrder(queue[middle]!, waiter) <= 0) low = middle + 1
-    else high = middle
-  }
-  return low
+  return countLeading(queue, other => inOrder(other, waiter) <= 0)
 }
 
 function firstThat(queue: readonly Waiter[], after: Waiter | undefined, fits: (waiter: Waiter) => boolean) {

@@ -11,9 +11,9 @@ export interface HeardPrefix {
   readonly router: string
   /** False if the router has deprecated it, leaves it out, or does not answer. */
   readonly isAdvertised: boolean
-  /** When that last changed. */
+  /** When `isAdvertised` last changed. */
   readonly sinceMs: number
-  /** It is valid at least until then. */
+  /** The prefix is valid at least until then. */
   readonly validUntilMs: number
 }
 
@@ -30,7 +30,7 @@ export interface LinkReport {
 
 export interface PrefixInUse {
   readonly prefix: string
-  /** When it became the current prefix, or an old one. */
+  /** When the prefix became the current one, or an old one. */
   readonly sinceMs: number
   readonly validUntilMs: number
 }

@@ -20,7 +20,7 @@ export interface PrefixFollowerOptions extends PrefixReporterOptions {
   readonly namespace: string
   readonly pools: Informer<IPAddressPoolResource>
   readonly states: Informer<ConfigurationStateResource>
-  /** Those of the MetalLB namespace. */
+  /** The Pods of the MetalLB namespace. */
   readonly pods: Informer<PodResource>
   /** Called when a pool has lost the prefix in its status. */
   readonly cleared: () => void
@@ -33,7 +33,7 @@ const GATHER_MS = 50
 
 export class PrefixFollower {
   readonly #options: PrefixFollowerOptions
-  /** Its keys are names of pools. */
+  /** The queue's keys are names of pools. */
   readonly #queue: WorkQueue
   readonly #reporter: PrefixReporter
   readonly #due = new Set<string>()

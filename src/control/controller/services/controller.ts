@@ -43,7 +43,7 @@ export class ServiceController implements Task, UsageSource {
   readonly #options: ServiceControllerOptions
   readonly #log: Logger
   readonly #queue: WorkQueue
-  /** Its one key restores the addresses in use. It retries until the API answers. */
+  /** This queue has one key, which restores the addresses in use. It retries until the API answers. */
   readonly #restoring: WorkQueue
   readonly #context: ReconcilerContext
   readonly #updates: Counter
@@ -240,7 +240,7 @@ export class ServiceController implements Task, UsageSource {
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
     this.#restored = true
     this.#publish()
-    // Those that have to leave a shared address do so before others rejoin it.
+    // Services that have to leave a shared address do so before others rejoin it.
     for (const { service, reasons } of refused) if (mayShareAgain(reasons)) this.#queue.add(service.key)
     for (const key of holders) this.#queue.add(key)
     this.#enqueue(others)
