@@ -95,3 +95,12 @@ test('a Service keeps a new address that its cached status does not show yet', (
   assert.deepEqual(allocate(allocator, service('web')), ['10.0.0.2'])
   assert.deepEqual(allocate(allocator, service('web', { clusterIPs: ['fd96::10'] })), ['fd00::1'])
 })
+
+test('a status that shows one address twice counts it once, also after a start', () => {
+  const twice = service('web', { ...TWO, ips: ['10.0.0.5', '10.0.0.5'] })
+  for (const allocator of [allocatorOf([POOL]), allocatorOf([POOL], [twice])]) {
+    assert.deepEqual(allocate(allocator, twice), ['10.0.0.5', '10.0.0.1'])
+    assert.equal(allocator.release(twice.key), true)
+    assert.equal(allocator.usage('p')?.assigned.ipv4, 0n)
+  }
+})

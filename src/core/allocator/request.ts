@@ -55,10 +55,13 @@ export function addressesPerFamily(service: Service): number {
   return count >= 1 && count <= MAX_PER_FAMILY ? count : 1
 }
 
-/** The first `count` addresses of each family, in order. */
+/** The first `count` addresses of each family, in order. One that another program wrote twice counts once. */
 export function firstOfEachFamily(addresses: readonly Address[], count: number): Address[] {
-  const seen: Record<Family, number> = { ipv4: 0, ipv6: 0 }
-  return addresses.filter(({ family }) => seen[family]++ < count)
+  const taken: Record<Family, Set<bigint>> = { ipv4: new Set(), ipv6: new Set() }
+  return addresses.filter(({ family, value }) => {
+    const values = taken[family]
+    return values.size < count && !values.has(value) && values.add(value)
+  })
 }
 
 /** `metallb.io/address-pool` as written. Undefined if the Service requests no pool. */
