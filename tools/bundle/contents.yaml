@@ -314,6 +314,7 @@ tools:
   - control/controller/link-prefix
   - control/controller/webhooks
   - control/operator
+  - control/shared
   - control/shared/cluster-use
   - control/shared/config
   - control/shared/dead-nodes
@@ -416,6 +417,7 @@ configure:
   - apps/configure
   - control/configure
   - control/controller/webhooks
+  - control/shared
   - control/shared/cluster-use
   - control/shared/config
   - core/allocator

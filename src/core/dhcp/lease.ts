@@ -16,7 +16,7 @@ export interface ClientIdentity {
 export interface LeaseRequest extends ClientIdentity {
   /** The name of the DHCPLease. */
   readonly name: string
-  /** `namespace/name` of the Service that the lease is made for. Others may share the address, and outlive that Service. */
+  /** `namespace/name` of the Service that the lease is for. Others may share the address, and outlive that Service. */
   readonly service: string
   readonly pool: string
   readonly interface: string
