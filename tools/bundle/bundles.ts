@@ -51,6 +51,7 @@ const ON_DEMAND = {
   'socks-proxy-agent': 'socks-proxy-agent',
   'https-proxy-agent': 'https-proxy-agent',
   ws: 'ws',
+  'cross-spawn': 'cross-spawn',
 }
 
 /** Points the imports of ON_DEMAND to their files. */

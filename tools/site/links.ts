@@ -1,7 +1,7 @@
 /** The links between the files of the repository. They work on GitHub, and the site follows GitHub's rules. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { sectionsOf } from '../../src/core/text/manual.ts'
+import { sectionsOf } from '../../src/apps/cli/sections.ts'
 
 /** The groups are the relative path and the anchor. Either may be empty. */
 export const LINK = /\]\((?!https?:)([^)#]*)(#[^)]*|)\)/g

@@ -1,7 +1,9 @@
 /** Runs kubectl, Helm and skopeo, so that an interruption stops them and still leaves time to clean up. */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
+import { compare } from 'compare-versions'
 import { Interrupted, type RunOptions } from '../../ports/index.ts'
 
 export const interruption = new AbortController()
@@ -64,6 +66,6 @@ const PROGRAMS = {
 export async function requireProgram(name: keyof typeof PROGRAMS): Promise<void> {
   const { args, oldest, page } = PROGRAMS[name]
   const [version] = (await exec([name, ...args]).catch(() => '')).match(/\d+\.\d+/) ?? []
-  if (version !== undefined && version.localeCompare(oldest, 'en', { numeric: true }) >= 0) return
+  if (version !== undefined && compare(version, oldest, '>=')) return
   throw new Error(`this needs ${name} ${oldest} or newer, and found ${version ?? 'none'}: see ${page}`)
 }

@@ -3,10 +3,11 @@
  * https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
  */
 
+import { once } from 'node:events'
 import { type Fields, isFields } from '../../core/collections/fields.ts'
 import { CredentialsError, type Identity } from './access.ts'
 import type { PluginPolicy } from './kuberc.ts'
-import { launchOf } from './plugin-program.ts'
+import { findProgram } from './plugin-program.ts'
 
 export interface ExecPlugin {
   /** File and field, for messages. */
@@ -63,22 +64,25 @@ export class ExecIdentity {
 }
 
 async function runPlugin({ where, command, policy, args, env, apiVersion, cluster }: ExecPlugin): Promise<string> {
-  const launch = launchOf(await policy(command), args, process.env)
+  const allowed = await policy(command)
+  // cross-spawn starts the batch files of Windows. By itself it would look in the current folder before the PATH.
+  const program = findProgram(allowed, process.env) ?? allowed
+  const { default: spawn } = await import('cross-spawn')
   const info = { apiVersion, kind: 'ExecCredential', spec: { interactive: false, ...(cluster && { cluster }) } }
-  const options = {
+  const child = spawn(program, args, {
     env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
-    shell: launch.shell,
-    timeout: TIMEOUT_MS,
-    maxBuffer: 1 << 20,
-  }
-  const { execFile } = await import('node:child_process')
-  return await new Promise((resolve, reject) => {
-    execFile(launch.file, launch.args, options, (error, stdout) => {
-      // output and environment are not quoted, because both may contain secrets
-      if (error === null) resolve(stdout)
-      else reject(new CredentialsError(`${where}: ${command} failed: ${error.killed ? 'time-out' : error.code}`))
-    })
+    stdio: ['ignore', 'pipe', 'ignore'],
+    signal: AbortSignal.timeout(TIMEOUT_MS),
   })
+  // The message quotes neither output nor environment, because both may contain secrets.
+  const failed = (why: unknown) => new CredentialsError(`${where}: ${command} failed: ${why}`)
+  const stdout = child.stdout!.setEncoding('utf8')
+  const [output, [code, signal]] = await Promise.all([stdout.toArray(), once(child, 'close')]).catch(error => {
+    stdout.destroy()
+    throw failed(error.name === 'AbortError' ? 'time-out' : error.code)
+  })
+  if (code !== 0) throw failed(code ?? signal)
+  return output.join('')
 }
 
 function statusOf(where: string, output: string): Fields {

@@ -1,6 +1,6 @@
 /** Files that may be replaced at any time, as kubelet does with those of a service account. */
 import { readFileSync, statSync } from 'node:fs'
-import { decodeText } from '../system/file-decoder.ts'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 
 export class FollowedFiles {
   readonly #seen = new Map<string, string>()
@@ -8,7 +8,7 @@ export class FollowedFiles {
   /** Returns the text. From now on, `changed` also checks this file. */
   read(path: string): string {
     this.#seen.set(path, versionOf(path))
-    return decodeText(readFileSync(path))
+    return legacyHookDecode(readFileSync(path))
   }
 
   /** Whether one of the files has changed or is missing. */

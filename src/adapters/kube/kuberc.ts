@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import { type Fields, isFields } from '../../core/collections/fields.ts'
-import { decodeText } from '../system/file-decoder.ts'
 import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
@@ -31,7 +31,7 @@ export function pluginPolicy(env: Env, home: string): PluginPolicy {
 
 /** The file may have a document for each version of its format. The first with a policy counts. */
 async function readPolicy(path: string): Promise<Fields> {
-  for (const text of decodeText(readFileSync(path)).split(/^(?=---)/m)) {
+  for (const text of legacyHookDecode(readFileSync(path)).split(/^(?=---)/m)) {
     const document = await parseYaml(text, { version: '1.1', logLevel: 'error' })
     if (isFields(document) && (document.credentialPluginPolicy || document.credentialPluginAllowlist)) return document
   }

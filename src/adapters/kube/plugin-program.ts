@@ -1,4 +1,4 @@
-/** Finds the program of a credential plugin as kubectl does, and says how Node can start it. */
+/** Finds the program of a credential plugin as kubectl does. */
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, extname, isAbsolute, resolve } from 'node:path'
 
@@ -25,25 +25,4 @@ function isProgram(path: string): boolean {
   } catch {
     return false
   }
-}
-
-/** The arguments for `execFile`. */
-export interface Launch {
-  readonly file: string
-  readonly args: readonly string[]
-  readonly shell: boolean
-}
-
-/** Node starts a batch file of Windows only through the shell, and then leaves all quoting to its caller. */
-export function launchOf(command: string, args: readonly string[], env: Env): Launch {
-  const found = process.platform === 'win32' ? findProgram(command, env) : undefined
-  if (found === undefined || !/\.(bat|cmd)$/i.test(found)) return { file: command, args, shell: false }
-  return { file: [found, ...args].map(quotedForCmd).join(' '), args: [], shell: true }
-}
-
-/** A batch file sees the quotes, so a word gets them only if cmd would split or interpret it. */
-function quotedForCmd(word: string): string {
-  if (/^[^\s"&|<>^()]+$/.test(word)) return word
-  // The program to which the batch file passes the word takes a backslash before a quote for an escape.
-  return `"${word.replace(/(\\+)(?="|$)/g, '$1$1').replaceAll('"', '""')}"`
 }

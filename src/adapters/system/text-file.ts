@@ -1,50 +1,27 @@
 /** Reads text files in the usual encodings, and replaces them. */
 
+import { isUtf8 } from 'node:buffer'
 import { closeSync, fstatSync, mkdtempSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import { UnreadableFile } from '../../ports/index.ts'
-import { FileDecoder } from './file-decoder.ts'
 
-/** Gets the number of bytes as soon as it is known, and throws if they are too many. */
-type SizeCheck = (bytes: number) => void
-
-/** The text of a file, or of standard input for `-`. @throws UnreadableFile */
-export function textOf(file: string, check: SizeCheck = () => {}): string {
-  return textInParts(file, check).join('')
-}
-
-/** The same, for a text that may be very long. @throws UnreadableFile */
-export function textInParts(file: string, check: SizeCheck): string[] {
-  const decoder = new FileDecoder(nameOf(file))
+/** The bytes of a file, or of standard input for `-`. @throws UnreadableFile, with `tooLarge` beyond the limit */
+export function bytesOf(file: string, maxBytes: number, tooLarge: string): Uint8Array {
   try {
-    for (const chunk of chunksOf(file, check)) decoder.add(chunk)
-    return decoder.end()
+    const descriptor = file === '-' ? 0 : openSync(file, 'r')
+    try {
+      // A pipe has no size, and may have no end. The system gives the buffer memory only as far as it is filled.
+      const stats = fstatSync(descriptor)
+      const buffer = Buffer.allocUnsafe(stats.isFile() ? Math.min(stats.size, maxBytes + 1) : maxBytes + 1)
+      const length = fill(buffer, descriptor)
+      if (length > maxBytes) throw new Error(tooLarge)
+      return buffer.subarray(0, length)
+    } finally {
+      if (file !== '-') closeSync(descriptor)
+    }
   } catch (error) {
-    throw error instanceof UnreadableFile ? error : unreadable(file, error)
-  }
-}
-
-/** V8 copies shorter strings when it collects garbage, and Node keeps much longer ones with two bytes a character. */
-export const CHUNK_BYTES = 2 ** 18
-
-/** Each chunk overwrites the one before. */
-function* chunksOf(file: string, check: SizeCheck): Generator<Uint8Array> {
-  const descriptor = file === '-' ? 0 : openSync(file, 'r')
-  try {
-    // A pipe has no size, and may have no end.
-    const { size } = fstatSync(descriptor)
-    check(size)
-    const buffer = new Uint8Array(CHUNK_BYTES)
-    let total = 0
-    let count: number
-    do {
-      count = fill(buffer, descriptor)
-      total += count
-      if (total > size) check(total)
-      yield buffer.subarray(0, count)
-    } while (count === CHUNK_BYTES)
-  } finally {
-    if (file !== '-') closeSync(descriptor)
+    throw unreadable(file, error)
   }
 }
 
@@ -57,6 +34,16 @@ function fill(buffer: Uint8Array, descriptor: number): number {
     filled += count
   }
   return filled
+}
+
+/** Decodes UTF-8, or the UTF-16 with a byte order mark that PowerShell's `>` writes. @throws UnreadableFile */
+export function textIn(bytes: Uint8Array, file: string): string {
+  // YAML allows a single CR as line end, but the library does not.
+  const text = legacyHookDecode(bytes).replace(/\r(?!\n)/g, '\n')
+  if (isUtf8(bytes) || getBOMEncoding(bytes)?.startsWith('utf-16')) return text
+  // kubectl refuses such a file too.
+  const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length
+  throw new UnreadableFile(`${nameOf(file)}:${line}: this is not UTF-8: save the file in that encoding, or unpack it`)
 }
 
 export function nameOf(file: string): string {

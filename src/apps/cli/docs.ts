@@ -1,10 +1,11 @@
 /** `metallbctl docs`: prints the manual, to which other commands' messages point. */
 import { BundledFiles } from '../../adapters/install/index.ts'
 import { print, table } from '../../adapters/system/terminal.ts'
-import { pageName, sectionsOf } from '../../core/text/manual.ts'
+import { pageName } from '../../core/text/manual.ts'
 import { nearest } from '../../core/text/nearest.ts'
 import { type Command, EXIT, UsageError } from './command.ts'
 import { runCommand } from './run-command.ts'
+import { sectionsOf } from './sections.ts'
 
 export const DOCS: Command<Record<never, never>> = {
   name: 'docs',

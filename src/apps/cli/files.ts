@@ -4,16 +4,9 @@ import { join } from 'node:path'
 import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import {
-  cutFile,
-  type FileObject,
-  type LongText,
-  mayBeValuesFile,
-  objectsOf,
-  usable,
-} from '../../inspect/files/index.ts'
+import { cutFile, type FileObject, mayBeValuesFile, objectsOf, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { InputSize, prepareToParse } from './input-size.ts'
+import { InputSize, noteSlowParsing } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
@@ -39,15 +32,15 @@ export function readFiles(paths: readonly string[], { expandsHelm = true } = {})
       const isOther = isKustomization(file) || (listed && isNoObject(text) && !mayBeValuesFile(file, text))
       return { file, listed, text, cut: isOther ? undefined : cutFile(text, nameOf(file)) }
     })
-  prepareToParse(files.map(({ text }) => text))
+  noteSlowParsing(files.map(({ text }) => text))
   const others: string[] = []
   const written = files.flatMap(({ file, listed, text, cut }) => {
     const found = cut === undefined ? [] : objectsOf(cut, { lenient: listed, expandsHelm })
-    if (found.length === 0 && text.firstMatch(/\S/)) others.push(file)
+    if (found.length === 0 && /\S/.test(text)) others.push(file)
     return found
   })
   const kustomizations = files
-    .filter(({ file, listed, text }) => isKustomization(file) && (!listed || changesObjects(text.whole())))
+    .filter(({ file, listed, text }) => isKustomization(file) && (!listed || changesObjects(text)))
     .map(({ file }) => file)
   const notes = [
     ...(others.length === 0 ? [] : [`ignored, because they hold no Kubernetes objects: ${others.join(', ')}`]),
@@ -95,6 +88,6 @@ function filesOf(path: string): { file: string; listed: boolean }[] {
   }
 }
 
-function isNoObject(text: LongText): boolean {
-  return text.firstMatch(/(^|[\s"'{,])kind["']?\s*:/i) === undefined
+function isNoObject(text: string): boolean {
+  return !/(^|[\s"'{,])kind["']?\s*:/i.test(text)
 }

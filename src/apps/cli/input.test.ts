@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
-import { packTar } from 'modern-tar'
 import { recordedIn } from '../../inspect/bundle/index.ts'
 import { MAX_INPUT_BYTES, MIB } from '../../inspect/files/index.ts'
 import { captureOutput } from '../../testing/system/captured-output.ts'
@@ -123,21 +122,6 @@ for (const [text, changes] of kustomizations)
     assert.equal(readFiles([file]).kustomization, file, 'given alone, nothing else is read')
   })
 
-/** An archive that ends after the header of a file, which is enough to know its size. */
-async function archiveWithHeader(name: string, size: number): Promise<Uint8Array> {
-  const header = Buffer.from((await packTar([{ header: { name, size: 0 }, body: '' }])).subarray(0, 512))
-  header.write(size.toString(8).padStart(11, '0'), 124)
-  header.fill(' ', 148, 156)
-  header.write(
-    `${header
-      .reduce((sum, byte) => sum + byte)
-      .toString(8)
-      .padStart(6, '0')}\0`,
-    148,
-  )
-  return gzipSync(header)
-}
-
 async function open(folder: string, name = 'a.tgz') {
   const opened = await openBundle(join(folder, name))
   return opened && recordedIn(opened.objects, opened.facts, 'default/web')
@@ -146,34 +130,29 @@ const UNPACKS =
   /a\.tgz: it unpacks to more than 160 MiB, which is the limit: .* unpack it with tar and name the folder$/
 
 test('a bundle that unpacks to too much is refused, and leaves no files', async () => {
-  for (const name of ['metallb-bundle/objects/a.yaml', 'metallb-bundle/logs/a.log']) {
-    const folder = folderWith({ 'a.tgz': await archiveWithHeader(name, MAX_INPUT_BYTES + 1) })
+  const zeros = Array<Buffer>(MAX_INPUT_BYTES / MIB + 1).fill(gzipSync(Buffer.alloc(MIB)))
+  for (const content of [Buffer.concat(zeros), MAX_INPUT_BYTES + 1]) {
+    const folder = folderWith({ 'a.tgz': content })
     await assert.rejects(open(folder), UNPACKS)
     assert.deepEqual(readdirSync(folder), ['a.tgz'])
   }
 })
 
-test('what follows the last file of a bundle counts too', async () => {
-  const zeros = Array<Buffer>(MAX_INPUT_BYTES / MIB + 1).fill(gzipSync(Buffer.alloc(MIB)))
-  await assert.rejects(open(folderWith({ 'a.tgz': Buffer.concat(zeros) })), UNPACKS)
-})
-
 test('a bundle with too many files is refused', async () => {
-  const files = Array<Uint8Array>(10_001).fill(await archiveWithHeader('metallb-bundle/logs/a.log', 0))
-  await assert.rejects(open(folderWith({ 'a.tgz': Buffer.concat(files) })), /a\.tgz: it has more than 10,000 files/)
+  const folder = folderWith({})
+  await writeBundle(join(folder, 'a.tgz'), new Map(Array.from({ length: 10_001 }, (_, n) => [`logs/${n}.log`, ''])))
+  await assert.rejects(open(folder), /a\.tgz: it has more than 10,000 files/)
 })
 
-test('a damaged file in an archive is refused before the others are kept', async () => {
+test('a damaged file in an archive is named', async () => {
   const cases: [name: string, text: string, message: RegExp][] = [
-    ['objects/a.yaml', 'a'.repeat(9 * MIB), /a\.yaml: an object is longer than 4 MiB, which is the limit for one$/],
-    ['bundle.json', '{"namespace": "lb\\"}", "backends": [{}', /bundle\.json: .* the JSON has no end$/],
+    ['objects/a.yaml', 'a'.repeat(9 * MIB), /a\.yaml:1:1: this object is longer than 4 MiB, which is the limit/],
+    ['bundle.json', '{"namespace": "lb\\"}", "backends": [{}', /bundle\.json: this file is damaged or not complete/],
     ['bundle.json', '{}'.padEnd(64 * MIB + 1), /bundle\.json: this file is larger than 64 MiB, which is the limit/],
-    ['bundle.json', `[${'{},'.repeat(2_000_000)}]`, /bundle\.json: this file has more than 2,000,000 lists and maps/],
-    ['bundle.json', '['.repeat(201), /bundle\.json: .* more than 200 levels deep, which is the limit$/],
   ]
   for (const [name, text, message] of cases) {
     const folder = folderWith({})
-    await writeBundle(join(folder, 'a.tgz'), new Map([[name, text]]))
+    await writeBundle(join(folder, 'a.tgz'), new Map([['bundle.json', '{"namespace": "lb"}']]).set(name, text))
     await assert.rejects(open(folder), message)
   }
 })
@@ -187,7 +166,7 @@ test('a bundle that is missing is named, and the limit holds for an unpacked one
 const damaged: [text: string, cause: RegExp][] = [
   ['{"namespace": "lb", "answ', /JSON/],
   ['', /JSON/],
-  ['{"namespace": "lb", "a": "'.padEnd(5 * MIB, 'a'), /the JSON has no end$/],
+  ['{"namespace": "lb", "a": "'.padEnd(5 * MIB, 'a'), /Unterminated string in JSON/],
   ['null', /its content: must be an object, not null$/],
   ['{}', /namespace: missing required value$/],
   ['{"namespace": "lb", "unread": "secrets"}', /unread: must be a list/],

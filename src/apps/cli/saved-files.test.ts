@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { gzipSync } from 'node:zlib'
 import { parseAllDocuments, stringify } from 'yaml'
 import { captureOutput } from '../../testing/system/captured-output.ts'
 import { convertCommand } from './convert/command.ts'
@@ -112,7 +113,8 @@ for (const [name, text, commands, result] of samples)
     })
 
 const causes: [what: string, change: (text: string) => string | Buffer, cause: RegExp][] = [
-  ['Latin-1', text => Buffer.from(text, 'latin1'), /this is not UTF-8/],
+  ['Latin-1', text => Buffer.from(text, 'latin1'), /:(9|34): this is not UTF-8/],
+  ['compression', text => gzipSync(text), /:1: this is not UTF-8: .* or unpack it/],
   ['a Markdown fence', text => `\`\`\`yaml\n${text}\`\`\`\n`, /Markdown fence/],
   ['a no-break space', text => text.replace(': ', ':\u00a0'), /no-break space/],
   ['a tab', text => text.replace('\n  ', '\n\t'), /begins with a tab/],

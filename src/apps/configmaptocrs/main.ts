@@ -1,11 +1,12 @@
 /** `metallb configmaptocrs`, which runs once in a container. */
 import { join, relative, resolve, sep } from 'node:path'
-import { textOf, writeAtomically } from '../../adapters/system/text-file.ts'
+import { writeAtomically } from '../../adapters/system/text-file.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { parseFlags, usage } from '../flags.ts'
 import { BUILD } from '../version.ts'
 import { convertSource } from './convert.ts'
 import { BadSource } from './old-config.ts'
+import { readSource } from './read-source.ts'
 
 const FLAGS = {
   source: { type: 'string', default: './config.yaml', help: 'the file to convert, in the input directory' },
@@ -23,7 +24,7 @@ export async function main(args: readonly string[], input = '/var/input'): Promi
   const { source, stdout, 'only-data': onlyData } = read.flags
   logLine(`MetalLB generator starting. commit: ${BUILD.commit} branch: ${BUILD.branch} goversion: ${process.version}`)
   try {
-    const text = convertSource(textOf(inside(input, source)), { onlyData }, logLine)
+    const text = convertSource(readSource(inside(input, source)), { onlyData }, logLine)
     if (stdout) process.stdout.write(text)
     else writeAtomically(join(input, 'resources.yaml'), text)
     return 0

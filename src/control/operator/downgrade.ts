@@ -1,4 +1,5 @@
 /** Finds what would be lost if the operator replaced a newer release, of upstream or ours. */
+import { compare } from 'compare-versions'
 import { configurationKinds, type DaemonSetResource, droppedFields, metalLBs } from '../../api/index.ts'
 import { type FieldSet, managedFieldsOf } from '../../core/kubernetes/managed-fields.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
@@ -42,7 +43,7 @@ export async function downgradeOf(
   const replacesSpeakers = speaker !== undefined && speaker !== imageIn(desired, ['speaker'], 'speaker')
   const losses = replacesSpeakers ? (await unknownFieldsIn(kube, namespace)).map(field => `drop ${field}`) : []
   const [from, to] = [frrK8sVersionIn(running), frrK8sVersionIn(desired)]
-  if (from && to && isOlder(to, from)) losses.unshift(`downgrade frr-k8s from ${from.join('.')} to ${to.join('.')}`)
+  if (from && to && compare(to, from, '<')) losses.unshift(`downgrade frr-k8s from ${from} to ${to}`)
   if (losses.length === 0) return undefined
   const advice = 'Use a newer operator, or accept that with spec.allowDowngrade: true'
   return {
@@ -58,12 +59,7 @@ function imageIn(objects: readonly KubeObject[], names: readonly string[], conta
 }
 
 /** Undefined without frr-k8s, and for a tag that is no version. */
-function frrK8sVersionIn(objects: readonly KubeObject[]): number[] | undefined {
+function frrK8sVersionIn(objects: readonly KubeObject[]): string | undefined {
   const image = imageIn(objects, [FRR_K8S, UPSTREAM_FRR_K8S], 'controller') ?? ''
-  return /:v?(\d+)\.(\d+)\.(\d+)/.exec(image)?.slice(1).map(Number)
-}
-
-function isOlder(one: readonly number[], other: readonly number[]): boolean {
-  const first = one.findIndex((part, index) => part !== other[index])
-  return first >= 0 && one[first]! < other[first]!
+  return /:v?(\d+\.\d+\.\d+)/.exec(image)?.[1]
 }

@@ -1,5 +1,5 @@
 export { collectBundle } from './collect.ts'
-export { readBundleFacts, scanBundleFacts } from './facts.ts'
+export { readBundleFacts } from './facts.ts'
 export { isOwnContainer } from './harmless.ts'
 export { knownSecrets, leaksIn, withoutSecrets } from './known-secrets.ts'
 export { gatherLogs } from './logs.ts'

@@ -4,7 +4,6 @@ import { SECRET } from '../../control/configure/change.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import type { Parsed, Placed } from './documents.ts'
 import { configurationOf, fieldsOf, type HelmConfiguration, SECTIONS } from './helm-values.ts'
-import type { LongText } from './long-text.ts'
 
 interface Release {
   /** Its name, path or URL. */
@@ -26,9 +25,9 @@ const OUR_VALUES = ['addresses', 'configuration', 'highAvailability', 'speaker',
 const CERTIFICATE_SECRETS = ['metallb-webhook-cert', 'frr-k8s-webhook-server-cert']
 
 /** Whether a file of a directory is worth parsing although it has no Kubernetes object. */
-export function mayBeValuesFile(file: string, text: LongText): boolean {
+export function mayBeValuesFile(file: string, text: string): boolean {
   const key = new RegExp(`\\b(addresses|${Object.keys(SECTIONS).join('|')})["']?\\s*:`)
-  return /(values|metallb)[^/\\]*$/i.test(file) && text.firstMatch(key) !== undefined
+  return /(values|metallb)[^/\\]*$/i.test(file) && key.test(text)
 }
 
 /** Undefined if it is not about the chart. With `lenient` it may be another program's. @throws UnreadableFile */

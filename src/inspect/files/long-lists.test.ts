@@ -4,7 +4,6 @@ import { test } from 'node:test'
 import { UnreadableFile } from '../../ports/index.ts'
 import { MIB, parseObjects } from './index.ts'
 import { MAX_OBJECT_LENGTH, MAX_OBJECTS } from './limits.ts'
-import { LongText } from './long-text.ts'
 import { piecesOf } from './pieces.ts'
 
 /** Five of them make a list longer than one object may be. */
@@ -66,7 +65,7 @@ test('a long list that is cut off or followed by other text is refused', () => {
 test('an object longer than the limit is refused, also in a list', () => {
   const limit = 'this object is longer than 4 MiB, which is the limit for one$'
   const object = 'kind: A\nmetadata: {name: a}\n'
-  assert.equal(piecesOf(new LongText([object.padEnd(MAX_OBJECT_LENGTH)])).length, 1)
+  assert.equal(piecesOf(object.padEnd(MAX_OBJECT_LENGTH)).length, 1)
   assertRefused(`${object}---\n${object.padEnd(MAX_OBJECT_LENGTH - 3)}`, RegExp(`^x.yaml:3:1: ${limit}`))
   assertRefused(`items:\n- a\n- ${PADDING.repeat(4)}`, RegExp(`^x.yaml:3:1: ${limit}`))
   assertRefused(`items:\n- a\nkind: ${PADDING.repeat(4)}`, RegExp(`^x.yaml:1:1: ${limit}`))
@@ -74,7 +73,7 @@ test('an object longer than the limit is refused, also in a list', () => {
 })
 
 test('more objects than the limit are refused', () => {
-  assert.equal(piecesOf(new LongText(['---\n'.repeat(MAX_OBJECTS)])).length, MAX_OBJECTS)
+  assert.equal(piecesOf('---\n'.repeat(MAX_OBJECTS)).length, MAX_OBJECTS)
   assertRefused('---\n'.repeat(MAX_OBJECTS + 1), /^x.yaml:500001:1: the file has more than 500,000 objects, which is/)
 })
 

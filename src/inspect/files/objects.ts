@@ -5,7 +5,6 @@ import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { type Parsed, type Placed, parsePiece } from './documents.ts'
 import { helmConfigurationIn } from './helm-sources.ts'
-import { LongText } from './long-text.ts'
 import { type Corrected, corrected, isOfAnotherProject, isRead } from './misread.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 import { type Place, Source } from './places.ts'
@@ -24,27 +23,27 @@ export interface ReadOptions {
 /** A file that is cut into pieces and not yet parsed. */
 export interface CutFile {
   readonly file: string
-  readonly text: LongText
+  readonly text: string
   readonly pieces: readonly Piece[]
 }
 
 /** Both steps for one text. @throws UnreadableFile */
 export function parseObjects(text: string, file: string): FileObject[] {
-  return objectsOf(cutFile(new LongText([text]), file), { expandsHelm: true })
+  return objectsOf(cutFile(text, file), { expandsHelm: true })
 }
 
 /** Returns the items of a `kind: List`, and ignores empty documents. @throws UnreadableFile */
 export function objectsOf({ file, text, pieces }: CutFile, options: ReadOptions = {}): FileObject[] {
-  const source = new Source(file, text.whole())
+  const source = new Source(file, text)
   return pieces.flatMap(piece => parsePiece(piece, source, options.version).flatMap(one => objectsIn(one, options)))
 }
 
 /** The quick step, which checks the limits: do it for all files before any is parsed. @throws UnreadableFile */
-export function cutFile(text: LongText, file: string): CutFile {
+export function cutFile(text: string, file: string): CutFile {
   try {
     return { file, text, pieces: piecesOf(text) }
   } catch (error) {
-    const { line, column } = text.positionOf(error instanceof YAMLError ? error.pos[0] : 0)
+    const { line, column } = new Source(file, text).placeAt(error instanceof YAMLError ? error.pos[0] : 0)
     throw new UnreadableFile(`${file}:${line}:${column}: ${(error as Error).message}`, { cause: error })
   }
 }

@@ -4,7 +4,6 @@ import { parseYaml } from '../../api/yaml/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { parseObjects } from './index.ts'
 import { MAX_OBJECT_LENGTH } from './limits.ts'
-import { LongText } from './long-text.ts'
 import { itemsOf, piecesOf } from './pieces.ts'
 
 function assertRefused(text: string, message: RegExp): void {
@@ -15,7 +14,7 @@ function assertRefused(text: string, message: RegExp): void {
 function itemsIn(document: string): string[] | undefined {
   const other = 'items:\n- other\nx: "]"\n'
   const text = other + document + other
-  const items = itemsOf(new LongText([...text]), {
+  const items = itemsOf(text, {
     start: other.length,
     end: other.length + document.length,
     kind: 'document',
@@ -52,14 +51,11 @@ test('a list that is cut off, or has invalid text around it, is refused', () => 
 
 test('only a list that is longer than an object may be is cut, and no piece may be longer', () => {
   const list = 'items:\n- a\n- b'
-  const kindsOf = (length: number) => piecesOf(new LongText([list.padEnd(length)])).map(({ kind }) => kind)
+  const kindsOf = (length: number) => piecesOf(list.padEnd(length)).map(({ kind }) => kind)
   assert.deepEqual(kindsOf(MAX_OBJECT_LENGTH), ['document'])
   assert.deepEqual(kindsOf(MAX_OBJECT_LENGTH + 1), ['block item', 'block item'])
   for (const start of [list, 'a: b', `${list}\nkind: List`])
-    assert.throws(
-      () => piecesOf(new LongText([start.padEnd(MAX_OBJECT_LENGTH + 100)])),
-      /this object is longer than 4 MiB, which is/,
-    )
+    assert.throws(() => piecesOf(start.padEnd(MAX_OBJECT_LENGTH + 100)), /this object is longer than 4 MiB, which is/)
 })
 
 test('lines are counted in a long text, and a cause is found in the line before an error', () => {
@@ -77,7 +73,7 @@ test('documents are cut at their separators, with their directives', () => {
   const documents = ['a: "--- b"\n---b: 1\n...\n', '%YAML 1.1\n%TAG ! x\n--- # c\n', '---']
   const text = documents.join('')
   assert.deepEqual(
-    piecesOf(new LongText([text])).map(({ start, end }) => text.slice(start, end)),
+    piecesOf(text).map(({ start, end }) => text.slice(start, end)),
     documents,
   )
 })
@@ -118,7 +114,7 @@ test('an object with too many tokens is refused, also if they are line breaks in
 })
 
 test('as many addresses as etcd stores in one object are within the limits', () => {
-  assert.equal(piecesOf(new LongText([`${NAMED}addresses:\n${'- 10.0.100.10/32\n'.repeat(90_000)}`])).length, 1)
+  assert.equal(piecesOf(`${NAMED}addresses:\n${'- 10.0.100.10/32\n'.repeat(90_000)}`).length, 1)
 })
 
 test('what is beyond a limit is refused before the pieces ahead of it are parsed', () => {

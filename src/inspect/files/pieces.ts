@@ -5,8 +5,6 @@
 import type { YAMLError } from 'yaml'
 import { beyondLimit, excessOfTokens, MAX_DEPTH, MAX_ENTRIES, parseYaml, TOO_DEEP } from '../../api/yaml/index.ts'
 import { MAX_OBJECT_LENGTH, MAX_OBJECTS, MIB } from './limits.ts'
-import type { LongText } from './long-text.ts'
-import { Nesting } from './nesting.ts'
 
 export interface Piece {
   /** Offsets in the text. */
@@ -17,12 +15,12 @@ export interface Piece {
 }
 
 /** Directives such as `%YAML 1.1` belong to the document after them. Objects in JSON need no separator, as from jq. */
-const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/m
+const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/gm
 
 const TOO_LONG = `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`
 
 /** Checks the limits before any object is parsed. @throws YAMLError, with its offset in the text */
-export function piecesOf(text: LongText): Piece[] {
+export function piecesOf(text: string): Piece[] {
   const documents = cutAt(DOCUMENT_START, text, { start: 0, end: text.length, kind: 'document' })
   const pieces = documents.flatMap(document => piecesIn(text, document))
   requireFew(pieces.map(({ start }) => start))
@@ -31,7 +29,7 @@ export function piecesOf(text: LongText): Piece[] {
 }
 
 /** A list that fits stays whole, so that its items can share anchors. */
-function piecesIn(text: LongText, piece: Piece): Piece[] {
+function piecesIn(text: string, piece: Piece): Piece[] {
   const { start, end, kind } = piece
   // Most pieces are too short to be beyond a limit, and slicing them all takes a second.
   if (end - start <= MAX_ENTRIES) return [piece]
@@ -42,18 +40,14 @@ function piecesIn(text: LongText, piece: Piece): Piece[] {
   return items.flatMap(item => piecesIn(text, item))
 }
 
-/** A line that is far indented, or many brackets of which none is closed. `^` would take twice as long as `\n`. */
-const LOOKS_DEEP = /\n[ ?:-]{100}|[[{](?:[^[\]{}]{0,15}[[{]){50}/
+/** A line that is far indented, or many brackets of which none is closed. */
+const LOOKS_DEEP = /^[ ?:-]{100}|[[{](?:[^[\]{}]{0,15}[[{]){50}/m
 
 /** Parses what looks deep ahead of its turn, because the pieces before it may take minutes. */
-function requireShallow(text: LongText, pieces: readonly Piece[]): void {
-  let next = -1
+function requireShallow(text: string, pieces: readonly Piece[]): void {
   for (const { start, end, kind } of pieces) {
-    // `flowItems` has measured these.
-    if (kind === 'flow item') continue
-    // The line break belongs to the piece before.
-    if (next < start) next = (text.firstMatch(LOOKS_DEEP, Math.max(start - 1, 0))?.index ?? text.length) + 1
-    if (next >= end) continue
+    // `flowItems` has measured the depth of its items.
+    if (kind === 'flow item' || !LOOKS_DEEP.test(text.slice(start, end))) continue
     try {
       parseYaml(text.slice(start, end))
     } catch (error) {
@@ -71,17 +65,17 @@ function requireFew(starts: readonly number[]): void {
 }
 
 /** Each match begins a new piece. */
-function cutAt(pattern: RegExp, text: LongText, whole: Piece): Piece[] {
+function cutAt(pattern: RegExp, text: string, whole: Piece): Piece[] {
   const starts = [whole.start]
-  for (const { index } of text.matches(pattern, whole.start, whole.end)) {
-    if (index > whole.start) starts.push(index)
+  for (const { index } of text.slice(whole.start, whole.end).matchAll(pattern)) {
+    if (index > 0) starts.push(whole.start + index)
     requireFew(starts)
   }
   return starts.map((start, index) => ({ start, end: starts[index + 1] ?? whole.end, kind: whole.kind }))
 }
 
 /** Undefined if the document is no `kind: List`. */
-export function itemsOf(text: LongText, document: Piece): Piece[] | undefined {
+export function itemsOf(text: string, document: Piece): Piece[] | undefined {
   const items = blockItems(text, document) ?? flowItems(text, document)
   if (items === undefined) return undefined
   const { end } = items.at(-1)!
@@ -92,37 +86,37 @@ export function itemsOf(text: LongText, document: Piece): Piece[] | undefined {
   throw beyondLimit(end, 'the text before or after the items of this list is not valid')
 }
 
-function blockItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
-  const head = text.firstMatch(/^items:[ \t]*\r?\n(?=( *)-\s)/m, start, end)
-  if (head === undefined) return undefined
-  const first = head.index + head[0].length
-  const nextField = text.firstMatch(/^[^\s#-]/m, first, end)
-  const list: Piece = { start: first, end: nextField?.index ?? end, kind: 'block item' }
-  return cutAt(new RegExp(`^${head[1]}-\\s`, 'm'), text, list)
+function blockItems(text: string, { start, end }: Piece): Piece[] | undefined {
+  const head = /^items:[ \t]*\r?\n(?=( *)-\s)/m.exec(text.slice(start, end))
+  if (head === null) return undefined
+  const first = start + head.index + head[0].length
+  const nextField = /^[^\s#-]/m.exec(text.slice(first, end))
+  const list: Piece = { start: first, end: nextField === null ? end : first + nextField.index, kind: 'block item' }
+  return cutAt(new RegExp(`^${head[1]}-\\s`, 'gm'), text, list)
 }
 
 /** How far into a document `items` is looked for. */
 const HEAD_LENGTH = 1000
 
+/** A string is matched as a whole, so that the brackets and commas in it do not count. */
+const STRING_OR_PUNCTUATION = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]/g
+
 /** Cuts at the commas that are in neither a string nor an inner list or map. */
-function flowItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
+function flowItems(text: string, { start, end }: Piece): Piece[] | undefined {
   const head = /^(?:---)?\s*\{(?:[^{}[\]]|\{[^{}]*\})*?\bitems"?\s*:\s*\[/.exec(text.slice(start, start + HEAD_LENGTH))
   if (head === null) return undefined
-  const starts = [start + head[0].length]
-  const nesting = new Nesting()
-  for (const { part, offset } of text.between(starts[0]!, end)) {
-    if (offset - starts.at(-1)! > MAX_OBJECT_LENGTH) throw beyondLimit(starts.at(-1)!, TOO_LONG)
-    for (let at = nesting.readItem(part, 0); at >= 0; at = nesting.readItem(part, at + 1)) {
-      if (nesting.depth > MAX_DEPTH) throw beyondLimit(offset + at, TOO_DEEP)
-      if (nesting.depth < 0)
-        return starts.map((start, index) => ({
-          start,
-          end: (starts[index + 1] ?? offset + at + 1) - 1,
-          kind: 'flow item',
-        }))
-      starts.push(offset + at + 1)
-      requireFew(starts)
-    }
+  const first = start + head[0].length
+  const starts = [first]
+  let depth = 0
+  for (const { 0: token, index } of text.slice(first, end).matchAll(STRING_OR_PUNCTUATION)) {
+    const offset = first + index
+    if (token === '[' || token === '{') depth++
+    if (token === ']' || token === '}') depth--
+    if (depth > MAX_DEPTH) throw beyondLimit(offset, TOO_DEEP)
+    if (depth < 0)
+      return starts.map((start, item) => ({ start, end: (starts[item + 1] ?? offset + 1) - 1, kind: 'flow item' }))
+    if (token === ',' && depth === 0) starts.push(offset + 1)
+    requireFew(starts)
   }
   throw beyondLimit(end, 'the text ends in the middle of the list: the file is not complete')
 }

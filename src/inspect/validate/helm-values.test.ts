@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { cutFile, LongText, mayBeValuesFile, objectsOf, parseObjects } from '../files/index.ts'
+import { cutFile, mayBeValuesFile, objectsOf, parseObjects } from '../files/index.ts'
 import { withChange } from '../plan/change.ts'
 import { check, requireObjects } from './check.ts'
 import { difference } from './diff.ts'
@@ -74,7 +74,7 @@ test('the values of other charts, and releases in a dump of a cluster, are skipp
 
 test('in a directory, a values file needs a fitting name and a range or an entry', () => {
   const isRead = (file: string, content: string) => {
-    const text = new LongText([content])
+    const text = content
     return (
       mayBeValuesFile(file, text) && objectsOf(cutFile(text, file), { lenient: true, expandsHelm: true }).length > 0
     )

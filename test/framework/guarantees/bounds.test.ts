@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { anchorOf } from '../../../src/core/text/manual.ts'
+import { slug } from 'github-slugger'
 import { boundMs } from './bounds.ts'
 
 const BOUNDS = 'test/framework/guarantees/bounds.md'
@@ -25,7 +25,7 @@ test('each bound in the guide links to the section that defines it', () => {
   const sections = readFileSync(BOUNDS, 'utf8').split(/^## /m)
   const expected = quotes.map(([, , name]) => {
     const [heading] = sections.find(section => section.includes(`\n| \`${name}\` |`))!.split('\n')
-    return `[${name}]: ../../${BOUNDS}#${anchorOf(heading!)}`
+    return `[${name}]: ../../${BOUNDS}#${slug(heading!)}`
   })
   assert.deepEqual(new Set(guide.match(/^\[[\w-]+\]: .*/gm)), new Set(expected))
 })

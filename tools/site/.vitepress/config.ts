@@ -1,8 +1,8 @@
 /** Paths start at the repository's root, where tools/site.sh runs VitePress. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { slug } from 'github-slugger'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
-import { anchorOf } from '../../../src/core/text/manual.ts'
 import { PAGES_FOLDER } from '../pages.ts'
 import { sidebarOf } from '../sidebar.ts'
 
@@ -23,7 +23,7 @@ export default defineConfig({
     // Angle brackets, braces and the colons of IPv6 addresses are text.
     html: false,
     attrs: { disable: true },
-    anchor: { slugify: anchorOf },
+    anchor: { slugify: slug },
     config: markdown => markdown.disable('emoji').use(showFileNames).use(keepAnchors).use(markFlags).use(labelCells),
   },
   vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand

@@ -16,9 +16,9 @@ import { Failed } from '../../../inspect/failed.ts'
 import { type FileObject, misreadLines } from '../../../inspect/files/index.ts'
 import { convertSource, documents } from '../../configmaptocrs/convert.ts'
 import { BadSource } from '../../configmaptocrs/old-config.ts'
+import { readSource } from '../../configmaptocrs/read-source.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
-import { textOfOneObject } from '../input-size.ts'
 import { runCommand } from '../run-command.ts'
 import { FILES } from '../shared-flags.ts'
 
@@ -63,7 +63,7 @@ export const convertCommand = (args: readonly string[]) => runCommand(CONVERT, a
 function convertOld(file: string, { namespace, 'only-data': onlyData = false }: Values): string {
   const note = (line: string) => printError(`${line}\n`)
   try {
-    return convertSource(textOfOneObject(file), { namespace, onlyData }, () => {}, note)
+    return convertSource(readSource(file), { namespace, onlyData }, () => {}, note)
   } catch (error) {
     if (!(error instanceof BadSource)) throw error
     throw new Failed(`failed to generate resources: ${error.message}`, {}, { cause: error })

@@ -1,4 +1,5 @@
 /** Which version and which images run now? */
+import { compare, validateStrict } from 'compare-versions'
 import { containerOf } from '../../../inspect/source/index.ts'
 import { type Finding, failure } from '../../finding.ts'
 import { type DeployedImages, NO_REGISTRY, versionOfTag } from '../../images.ts'
@@ -23,11 +24,7 @@ export function* checkDowngrade(installed: string, own: string): Iterable<Findin
     )
 }
 
-/** By semver.org, in which 1.0.0-rc.1 comes before 1.0.0. What is no version is not newer. */
+/** A tag that is no version is not newer. */
 function isNewer(one: string, other: string): boolean {
-  const [first, second] = [one, other].map(version => /^(\d+\.\d+\.\d+)(?:-([^+]+))?/.exec(version))
-  if (!first || !second) return false
-  const compare = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true })
-  if (first[1] !== second[1]) return compare(first[1]!, second[1]!) > 0
-  return second[2] !== undefined && (first[2] === undefined || compare(first[2], second[2]) > 0)
+  return validateStrict(one) && validateStrict(other) && compare(one, other, '>')
 }
