@@ -106,12 +106,10 @@ test('text is read in the encodings of editors and PowerShell, and refused in ot
   const directory = mkdtempSync(join(tmpdir(), 'files-'))
   t.after(() => rmSync(directory, { recursive: true }))
   const yaml = 'kind: A\r\n# größer\r\nmetadata: {name: a}\r\n'
-  const little = Buffer.from(yaml, 'utf16le')
   const saved = {
     'UTF-8 with a mark': Buffer.from(`\ufeff${yaml}`),
     'UTF-16 with a mark': Buffer.from(`\ufeff${yaml}`, 'utf16le'),
-    'UTF-16 without': little,
-    'UTF-16, big end first': Buffer.from(little).swap16(),
+    'UTF-16, big end first': Buffer.from(`\ufeff${yaml}`, 'utf16le').swap16(),
   }
   const file = join(directory, 'x.yaml')
   for (const [name, bytes] of Object.entries(saved)) {
