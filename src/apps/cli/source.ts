@@ -1,6 +1,6 @@
 /** Where the commands that only read get their facts: from the cluster, from files, or from a bundle. */
 import { recordedIn } from '../../inspect/bundle/index.ts'
-import { type Gathered, gatherAbout, type ProbeOptions } from '../../inspect/diagnose/index.ts'
+import { gatherAbout, type ProbeOptions, type ServiceFacts } from '../../inspect/diagnose/index.ts'
 import {
   type Cluster,
   clusterOf,
@@ -28,7 +28,7 @@ export interface Source {
   /** All that `status` and the forecast are made from. */
   observe(selection: Selection): Promise<Observed>
   /** What is known about the Service `key`. Tests are made only in a cluster. */
-  gather(key: string, webhook: WebhookTest, probe?: ProbeOptions): Promise<Gathered>
+  gather(key: string, webhook: WebhookTest, probe?: ProbeOptions): Promise<ServiceFacts>
 }
 
 /** `installation` is the namespace of MetalLB, if it was given. @throws KubeError, CredentialsError, UnreadableFile */

@@ -7,7 +7,7 @@ import {
   culpritOf,
   type Diagnosis,
   diagnoseService,
-  type Gathered,
+  type ServiceFacts,
   type Status,
   worstOf,
 } from '../diagnose/index.ts'
@@ -49,7 +49,7 @@ const PLACES: Readonly<Record<Check['phase'], PathStep['link']>> = {
 }
 
 /** Undefined if there is no such Service. */
-export function pathOf(gathered: Gathered, key: string, options: ExplainOptions): ServicePath | undefined {
+export function pathOf(gathered: ServiceFacts, key: string, options: ExplainOptions): ServicePath | undefined {
   const { cluster, answers } = gathered
   const diagnosis = diagnoseService(gathered, key, options)
   if ('namesakes' in diagnosis) return undefined

@@ -4,10 +4,10 @@ import { outsideOf } from './causes/outside.ts'
 import {
   addressesOf,
   type ConfigSubject,
-  type Gathered,
   type NodeSubject,
   type PeerSubject,
   realClientAdvice,
+  type ServiceFacts,
   type ServiceSubject,
   serviceNamed,
 } from './facts.ts'
@@ -32,7 +32,7 @@ export interface Diagnosis {
 
 /** If there is no such Service, returns those with the same name in other namespaces. */
 export function diagnoseService(
-  gathered: Gathered,
+  gathered: ServiceFacts,
   key: string,
   options: ExplainOptions,
 ): Diagnosis | { readonly namesakes: readonly string[] } {
@@ -62,7 +62,7 @@ export function diagnoseService(
 }
 
 /** The checks of a phase that concern every Service. */
-export function checkCluster(phase: Phase, gathered: Gathered): Check[] {
+export function checkCluster(phase: Phase, gathered: ServiceFacts): Check[] {
   return withEffectsMarked(checksOf(phase, TABLE[phase], row => row.cluster?.(gathered)))
 }
 

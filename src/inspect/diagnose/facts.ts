@@ -44,8 +44,8 @@ export interface ClientConnection
   readonly otherSource?: string
 }
 
-/** What was gathered about a Service. */
-export interface Gathered {
+/** All that was read and tested about one Service, before any check has looked at it. */
+export interface ServiceFacts {
   readonly cluster: Cluster
   readonly answers: Answers
   /** Whether the cluster was queried, and not files. */
@@ -63,10 +63,10 @@ export interface Gathered {
   readonly clientConnections?: readonly ClientConnection[]
 }
 
-/** The facts that say why a Pod does not work. */
-export type Known = Pick<Gathered, 'cluster' | 'clues'>
+/** The cluster's objects, with the events and logs that were read. They say why a Pod does not work. */
+export type ClusterEvidence = Pick<ServiceFacts, 'cluster' | 'clues'>
 
-export interface ServiceSubject extends Gathered {
+export interface ServiceSubject extends ServiceFacts {
   /** `namespace/name`. */
   readonly key: string
   readonly service: ServiceResource
@@ -75,8 +75,11 @@ export interface ServiceSubject extends Gathered {
   readonly explained?: Explained
 }
 
-/** The facts from which losses are located. Between two rounds of tests there is no explanation yet. */
-export type Tests = Omit<ServiceSubject, 'explanation'>
+/**
+ * The facts that say where on the path packets are lost. They lack the explanation, because they also decide the next
+ * round of tests, before it exists.
+ */
+export type PathFacts = Omit<ServiceSubject, 'explanation'>
 
 export interface NodeSubject {
   readonly name: string
@@ -111,7 +114,7 @@ export interface Decision {
 }
 
 /** The decision of each node. Without a valid configuration, only the speakers' answers have it. */
-export function decisionsOf({ explained, answers }: Tests, protocol: Protocol): readonly Decision[] {
+export function decisionsOf({ explained, answers }: PathFacts, protocol: Protocol): readonly Decision[] {
   return (
     explained?.[protocol].nodes ??
     answers.views.flatMap(({ verdict }) => (verdict ? { ...verdict[protocol], by: 'speaker' as const } : []))
@@ -128,12 +131,12 @@ export function layer2OwnersIn(views: Answers['views']): string[] {
 }
 
 /** Nodes that announce the Service by layer 2, sorted. */
-export function layer2Nodes(subject: Tests): readonly string[] {
+export function layer2Nodes(subject: PathFacts): readonly string[] {
   return subject.explained?.layer2.announcers.nodes ?? announcersIn(decisionsOf(subject, 'layer2'))
 }
 
 /** Nodes that receive client traffic: those that announce the Service by any protocol. */
-export function announcingNodes(subject: Tests): string[] {
+export function announcingNodes(subject: PathFacts): string[] {
   return [...new Set([...layer2Nodes(subject), ...announcersIn(decisionsOf(subject, 'bgp'))])].sort()
 }
 
@@ -146,7 +149,7 @@ export function addressesOf({ service }: Pick<ServiceSubject, 'service'>): strin
   return parseService(service).ingress.map(({ text }) => text)
 }
 
-export function hasLocalPolicy({ service }: Tests): boolean {
+export function hasLocalPolicy({ service }: PathFacts): boolean {
   return service.spec?.externalTrafficPolicy === 'Local'
 }
 
@@ -180,11 +183,11 @@ function targetOf(address: string, subject: ServiceSubject) {
   return endpointsOf(subject).find(({ addresses }) => addresses?.includes(address))?.targetRef
 }
 
-export function probeOn(node: string | undefined, { probes }: Gathered): ProbeAnswer | undefined {
+export function probeOn(node: string | undefined, { probes }: ServiceFacts): ProbeAnswer | undefined {
   return probes?.answers.find(answer => answer.node === node)
 }
 
-export function endpointNodes(subject: Tests): string[] {
+export function endpointNodes(subject: PathFacts): string[] {
   return [...new Set(endpointsOf(subject).flatMap(({ nodeName }) => nodeName ?? []))]
 }
 
@@ -220,7 +223,7 @@ export function noAnnouncer(subject: ServiceSubject, by = ''): Finding {
 }
 
 /** The finding of a check that needs the speakers, if they were not queried. */
-export function notQueried({ isBundle }: Gathered, why: string): Finding {
+export function notQueried({ isBundle }: ServiceFacts, why: string): Finding {
   return isBundle
     ? unknown('the bundle has no test of this Service', { fix: 'make one with metallbctl bundle --service' })
     : skipped(why, { isUntested: true })
@@ -239,7 +242,7 @@ export function notProbed(subject: ServiceSubject): Finding {
 }
 
 /** The finding of a check that needs a silent speaker, with cause and remedy if the speakers refuse every query. */
-export function unconfirmed(summary: string, { answers }: Gathered, details: Details = {}): Finding {
+export function unconfirmed(summary: string, { answers }: ServiceFacts, details: Details = {}): Finding {
   const refusing = answers.silent.find(({ fix }) => fix !== undefined)
   return unknown(summary, { ...details, ...(refusing && { cause: refusing.error, fix: refusing.fix }) })
 }
@@ -270,12 +273,12 @@ export function sourceRanges({ service }: Pick<ServiceSubject, 'service'>): stri
 }
 
 /** Whether `metallbctl` runs on the client, and the program has answered on every port that it tried. */
-export function hasClientConnected({ clientConnections }: Gathered): boolean {
+export function hasClientConnected({ clientConnections }: ServiceFacts): boolean {
   return clientConnections?.every(({ reaction }) => reaction === 'answers') ?? false
 }
 
 /** The advice to test with a real client. It names no flag that the user has given. */
-export function realClientAdvice({ client, captured, clientConnections }: Gathered): string {
+export function realClientAdvice({ client, captured, clientConnections }: ServiceFacts): string {
   const waiting = `repeat this${captured ? '' : ' with --wait-for-client'}, and connect while it waits`
   if (client === undefined) return `name a client with --client, or ${waiting}`
   return clientConnections === undefined ? `run this on the client, or ${waiting}` : waiting
@@ -293,7 +296,7 @@ export function isInRange(text: string, cidrs: readonly string[]): boolean {
 }
 
 /** Whether the node is down or cut off. The speakers notice that long before Kubernetes does. */
-export function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
+export function isLost(node: string, { cluster, answers: { views, silent } }: ServiceFacts): boolean {
   if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
   const others = views.filter(view => view.node !== node)
   const isAnswering = !silent.some(speaker => speaker.node === node && speaker.isUnreachable)

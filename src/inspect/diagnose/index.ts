@@ -19,7 +19,7 @@ export {
   diagnoseService,
 } from './diagnose.ts'
 export type { Evidence } from './evidence.ts'
-export type { ConfigSubject, Gathered, NodeSubject } from './facts.ts'
+export type { ConfigSubject, NodeSubject, ServiceFacts } from './facts.ts'
 export { PHASES, type Phase, type Status, sentenceOf, worstOf } from './finding.ts'
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'

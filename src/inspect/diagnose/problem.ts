@@ -1,5 +1,5 @@
 /** The form in which problems are declared, and how the rows of a phase become checks. */
-import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
+import type { ConfigSubject, NodeSubject, PeerSubject, ServiceFacts, ServiceSubject } from './facts.ts'
 import { type Check, type Finding, type Phase, quoted, unknown } from './finding.ts'
 import type { Span } from './path/model.ts'
 
@@ -7,7 +7,7 @@ export type Findings = Finding | readonly Finding[] | undefined
 
 /** What a diagnosis can be about. `cluster` is what concerns every Service. */
 export interface Subjects {
-  readonly cluster: Gathered
+  readonly cluster: ServiceFacts
   readonly service: ServiceSubject
   readonly node: NodeSubject
   readonly peer: PeerSubject

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parse } from 'yaml'
-import type { Gathered } from '../../inspect/diagnose/index.ts'
+import type { ServiceFacts } from '../../inspect/diagnose/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 
 export const GOLDEN = join(import.meta.dirname, '../../../test/golden/diagnose')
 
-export interface Recording extends Gathered {
+export interface Recording extends ServiceFacts {
   /** The words after `metallbctl diagnose`. */
   readonly about: string
   /** What the speakers say about all their sessions. */

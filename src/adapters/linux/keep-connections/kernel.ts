@@ -20,7 +20,7 @@ import { PassingTable } from './table.ts'
 const OUTPUT_TEST_MS = 200
 const EVENTS: readonly PassingEvent[] = ['held', 'passed']
 
-/** Needs CAP_NET_ADMIN. Its socket stays open until the process ends. */
+/** The rules need CAP_NET_ADMIN. The netlink socket stays open until the process ends. */
 export class LinuxPassing implements PassingKernel {
   readonly connections = listConnections
   readonly #tables: readonly PassingTable[]
@@ -71,7 +71,9 @@ export class LinuxPassing implements PassingKernel {
     try {
       for (const table of this.#tables) for (const event of table.pollEvents()) listener(event)
     } catch {
-      listener('held') // the listener then reads the set itself, and reports the error
+      // A poll that fails may have missed an event, like a log that has lost messages. The listener then reads the sets
+      // itself, and reports the error if that fails too.
+      for (const event of EVENTS) listener(event)
     }
   }
 

@@ -1,5 +1,5 @@
 /** The forecast of `metallbctl get failover` for the Service that is explained. */
-import type { Gathered } from '../../../inspect/diagnose/index.ts'
+import type { ServiceFacts } from '../../../inspect/diagnose/index.ts'
 import type { ExplainOptions } from '../../../inspect/explain/index.ts'
 import { kindsFor } from '../../../inspect/source/index.ts'
 import { type Forecast, forecastOf, querySessions, readSolePods, rowsOf } from '../../../inspect/status/index.ts'
@@ -8,7 +8,7 @@ import type { Source } from '../source.ts'
 /** Reads only what `status` reads and `explain` has not. @throws KubeError, CredentialsError */
 export async function forecastFor(
   key: string,
-  gathered: Gathered,
+  gathered: ServiceFacts,
   source: Source,
   options: ExplainOptions,
 ): Promise<Forecast> {

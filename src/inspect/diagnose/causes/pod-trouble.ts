@@ -4,7 +4,7 @@ import { times } from '../../../core/text/words.ts'
 import { awaitedKeyIn, pullErrorOf } from '../../explain/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import type { LogLine } from '../evidence.ts'
-import type { Known } from '../facts.ts'
+import type { ClusterEvidence } from '../facts.ts'
 import { quoted } from '../finding.ts'
 import { remedyFor } from '../foreign/complaints.ts'
 import { endsOf, lastLinkOf, startOf } from '../foreign/error-chains.ts'
@@ -30,7 +30,7 @@ export interface PodTrouble {
   readonly evidence?: readonly string[]
 }
 
-interface PodFacts extends Known {
+interface PodFacts extends ClusterEvidence {
   readonly pod: PodResource
   /** `Pod web-1`. */
   readonly name: string
@@ -39,7 +39,7 @@ interface PodFacts extends Known {
   readonly said?: LogLine
 }
 
-export function podTroubleOf(pod: PodResource, { cluster, clues = {} }: Known): PodTrouble {
+export function podTroubleOf(pod: PodResource, { cluster, clues = {} }: ClusterEvidence): PodTrouble {
   const { metadata, status: { phase = 'Running' } = {} } = pod
   const event = clues.backends?.[metadata.name]?.warning ?? warningAbout(metadata.name, clues.warnings)
   const log = clues.logs?.[metadata.name] ?? []

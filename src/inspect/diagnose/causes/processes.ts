@@ -4,17 +4,17 @@ import type { ConfigStatus } from '../../../speaker-api/index.ts'
 import { membersOf, runningUnready } from '../../explain/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
 import type { LoggedError } from '../evidence.ts'
-import { errorsLoggedBy, type Gathered, type Known, namespaceOf, unreadAmong } from '../facts.ts'
+import { type ClusterEvidence, errorsLoggedBy, namespaceOf, type ServiceFacts, unreadAmong } from '../facts.ts'
 
 /** Nodes whose speaker runs, ready or not. */
-export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
+export function runningOn({ cluster, answers: { views } }: ServiceFacts): string[] {
   const { absent } = membersOf(cluster)
   const unready = runningUnready(cluster, views)
   const placed = new Set(podsOf('speaker', cluster.pods).flatMap(({ spec }) => spec?.nodeName || []))
   return [...placed].filter(node => !absent.has(node) || unready.includes(node))
 }
 
-export function controllerComplaints({ cluster, clues }: Known): LoggedError[] {
+export function controllerComplaints({ cluster, clues }: ClusterEvidence): LoggedError[] {
   return podsOf('controller', cluster.pods).flatMap(({ metadata }) => errorsLoggedBy(metadata.name, clues))
 }
 

@@ -6,7 +6,7 @@ import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionVie
 import { bgpModeOf, type Cluster } from '../../source/index.ts'
 import { internalAddresses, nodeWith } from '../collect/probers.ts'
 import type { Evidence, FrrAddition, Withheld } from '../evidence.ts'
-import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from '../facts.ts'
+import { type ClusterEvidence, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from '../facts.ts'
 import type { Details } from '../finding.ts'
 
 export const BGP_PORT = 179
@@ -104,7 +104,7 @@ export function sessionsOf(subject: ServiceSubject | NodeSubject | PeerSubject):
   )
 }
 
-function sessionOf(node: string, neighbor: NeighborState, known: Known): Session {
+function sessionOf(node: string, neighbor: NeighborState, known: ClusterEvidence): Session {
   const { name: peer, address, port, state, cause, notification, notifiedBy, mayBeOld, bfd } = neighbor
   return withFrr(
     {
@@ -128,7 +128,7 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
   )
 }
 
-function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: Known) {
+function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: ClusterEvidence) {
   const tests = clues?.routerTests?.find(one => one.node === node)
   const { routers = [], bfd = [], reach = [], connected = [] } = tests ?? {}
   // The address of an unnumbered peer is the name of its interface.

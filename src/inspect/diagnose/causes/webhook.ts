@@ -2,7 +2,7 @@
 import type { PodResource } from '../../../api/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import { areUnread, containerOf, podsOf, settingOf } from '../../source/index.ts'
-import type { Known } from '../facts.ts'
+import type { ClusterEvidence } from '../facts.ts'
 import type { Fault } from '../finding.ts'
 import { webhookErrorIn } from '../foreign/kubernetes.ts'
 import { labelsUnder } from './selectors.ts'
@@ -10,7 +10,7 @@ import { labelsUnder } from './selectors.ts'
 const DEFAULT_PORT = 9443
 
 /** `error` is that of the API server. */
-export function whyWebhookFails(error: string, known: Known): Fault {
+export function whyWebhookFails(error: string, known: ClusterEvidence): Fault {
   const [leftover] = known.cluster.leftoverWebhooks ?? []
   if (leftover !== undefined)
     return {
@@ -49,7 +49,12 @@ function whyNotServed(pod: PodResource): Fault | undefined {
   }
 }
 
-function whyMisdirected(error: string, pod: PodResource, port: number, { cluster }: Known): Fault | undefined {
+function whyMisdirected(
+  error: string,
+  pod: PodResource,
+  port: number,
+  { cluster }: ClusterEvidence,
+): Fault | undefined {
   const { name, namespace } = webhookErrorIn(error)
   if (name === undefined || areUnread(cluster, 'services')) return undefined
   const service = cluster.services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)

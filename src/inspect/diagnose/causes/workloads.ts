@@ -1,6 +1,6 @@
 import type { Component } from '../../source/index.ts'
 import type { Evidence, Role, Workload } from '../evidence.ts'
-import type { Known } from '../facts.ts'
+import type { ClusterEvidence } from '../facts.ts'
 import type { Fault } from '../finding.ts'
 import { remedyFor } from '../foreign/complaints.ts'
 import { refusalIn } from '../foreign/kubernetes.ts'
@@ -17,7 +17,11 @@ export function workloadOf(
 }
 
 /** Why the workload has created no Pod. Undefined if nothing shows that. */
-export function whyNoPod(role: Exclude<Role, 'frr'>, namespace: string, { cluster, clues }: Known): Fault | undefined {
+export function whyNoPod(
+  role: Exclude<Role, 'frr'>,
+  namespace: string,
+  { cluster, clues }: ClusterEvidence,
+): Fault | undefined {
   const workload = workloadOf(role, clues)
   if (workload === 'none') return role === 'service' ? undefined : deleted(role, namespace)
   if (workload === undefined) return role === 'service' ? undefined : refused(role, role, namespace, clues)
@@ -43,7 +47,12 @@ function deleted(component: Component, namespace: string): Fault {
 }
 
 /** Pod Security, a quota, a missing ServiceAccount or a policy engine. A Deployment's ReplicaSets have its name. */
-export function refused(role: Role, workload: string, namespace: string, clues: Known['clues']): Fault | undefined {
+export function refused(
+  role: Role,
+  workload: string,
+  namespace: string,
+  clues: ClusterEvidence['clues'],
+): Fault | undefined {
   const event = clues?.warnings?.findLast(({ kind, name }) => kind !== 'Pod' && name.includes(workload))
   if (event === undefined) return undefined
   const { rule, gist, isPodSecurity } = refusalIn(event.message)

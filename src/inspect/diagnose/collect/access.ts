@@ -15,7 +15,7 @@ import {
 } from '../../source/index.ts'
 import { CONFIGURATION_KINDS } from '../causes/processes.ts'
 import type { Access, Denial, Direction } from '../evidence.ts'
-import { type Gathered, slicesOf } from '../facts.ts'
+import { type ServiceFacts, slicesOf } from '../facts.ts'
 
 type Permission = readonly [verb: string, resource: string, group: string, scope: 'cluster' | 'namespace']
 
@@ -40,7 +40,7 @@ const PERMISSIONS: Readonly<Record<Component, readonly Permission[]>> = {
 type Reading = Pick<LiveCluster, 'kube' | 'namespace'>
 
 /** Reads nothing while both components do their work. `isWaiting`: the Service has no address. */
-export async function evidenceAboutAccess(live: Reading, gathered: Gathered, isWaiting: boolean): Promise<Access> {
+export async function evidenceAboutAccess(live: Reading, gathered: ServiceFacts, isWaiting: boolean): Promise<Access> {
   const { kube, namespace } = live
   const { cluster, answers, clues } = gathered
   const [controller] = podsOf('controller', cluster.pods)

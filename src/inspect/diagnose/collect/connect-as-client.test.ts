@@ -4,7 +4,7 @@ import { formatAddress } from '../../../core/ip/index.ts'
 import type { Stream, StreamPort } from '../../../ports/index.ts'
 import { recordingOf } from '../../../testing/inspect/recordings.ts'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
-import type { Gathered } from '../facts.ts'
+import type { ServiceFacts } from '../facts.ts'
 import { connectAsClient } from './connect-as-client.ts'
 
 const PORT = { address: '192.168.10.200', port: 80 }
@@ -17,7 +17,7 @@ const NODE = '192.168.10.11'
 type Outcome = 'refused' | 'closed' | 'reset' | 'stalled'
 
 /** The machine has the addresses of the client and of a node. After `outcomes`, the program closes each connection. */
-async function connected(changes: Partial<Gathered>, outcomes: Outcome[] = [], source = CLIENT) {
+async function connected(changes: Partial<ServiceFacts>, outcomes: Outcome[] = [], source = CLIENT) {
   const clock = new FakeClock()
   const tried = new Set<string>()
   const connect: StreamPort['connect'] = ({ source, address, port }, events) => {
@@ -34,7 +34,7 @@ async function connected(changes: Partial<Gathered>, outcomes: Outcome[] = [], s
   return { tried: [...tried], connections }
 }
 
-function withPorts(ports: { port: number; protocol?: string }[]): Partial<Gathered> {
+function withPorts(ports: { port: number; protocol?: string }[]): Partial<ServiceFacts> {
   const services = HEALTHY.cluster.services.map(service => ({ ...service, spec: { ...service.spec, ports } }))
   return { cluster: { ...HEALTHY.cluster, services } }
 }
@@ -65,7 +65,7 @@ test("the source of the machine's route counts only if it is on another interfac
   assert.deepEqual((await connected({}, [], '172.17.0.1')).connections, [{ ...ANSWERED, otherSource: '172.17.0.1' }])
 })
 
-const UNTRIED: Record<string, Partial<Gathered>> = {
+const UNTRIED: Record<string, Partial<ServiceFacts>> = {
   'without --client': { client: undefined },
   'if the client is another machine': { client: '198.51.100.8' },
   'if the client is a node': { client: NODE },

@@ -2,7 +2,7 @@
 import { tryConnection } from '../../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, StreamPort } from '../../../ports/index.ts'
-import { addressesOf, type ClientConnection, type Gathered, serviceNamed } from '../facts.ts'
+import { addressesOf, type ClientConnection, type ServiceFacts, serviceNamed } from '../facts.ts'
 import { isAnnouncing, nodeWith } from './probers.ts'
 
 export interface ThisMachine {
@@ -19,7 +19,7 @@ const MAX_PORTS = 16
 export async function connectAsClient(
   machine: ThisMachine,
   key: string,
-  { cluster, answers, probes, client = '' }: Gathered,
+  { cluster, answers, probes, client = '' }: ServiceFacts,
 ): Promise<ClientConnection[] | undefined> {
   const ofInterface = machine.interfaces.find(addresses => addresses.includes(client))
   if (ofInterface === undefined || nodeWith(client, cluster.snapshot.nodes) !== undefined) return undefined

@@ -9,29 +9,29 @@ import { oneLine } from './logs.ts'
 
 const KINDS = ['Pod', 'DaemonSet', 'ReplicaSet', 'StatefulSet']
 
-/** The newest last. `BackOff` is left out: it follows every failure of a container, and never says which. */
+/** The warnings that still hold, the newest last. Undefined if the user may not list events. */
 export async function warningsIn(namespace: string | undefined, { kube }: Pick<LiveCluster, 'kube'>) {
-  const all = (await tried(listKind(kube, 'events', { namespace })))
-    ?.filter(({ involvedObject: { kind = '' } }) => KINDS.includes(kind))
-    .sort(byTime)
-  const successes = new Map(all?.flatMap((event, index) => (isSuccess(event) ? [[subjectOf(event), index]] : [])))
-  return all
-    ?.filter(({ type, reason }, index) => {
-      const isOver = index < (successes.get(subjectOf(all[index]!)) ?? 0)
-      return type === 'Warning' && reason !== 'BackOff' && !isOver
-    })
-    .map(
-      ({ involvedObject: { kind = '', name = '' }, message = '' }): Warning => ({
-        kind,
-        name,
-        message: oneLine(message),
-      }),
-    )
+  const events = await tried(listKind(kube, 'events', { namespace }))
+  if (events === undefined) return undefined
+  const ofWorkloads = events.filter(({ involvedObject: { kind = '' } }) => KINDS.includes(kind)).sort(byTime)
+  return sinceLastSuccess(ofWorkloads).filter(isUsefulWarning).map(warningOf)
 }
 
-/** Events stay for an hour. Those before a Pod was created or placed are about a trouble that is over. */
-function isSuccess({ reason }: EventResource): boolean {
-  return reason === 'SuccessfulCreate' || reason === 'Scheduled'
+/** Events stay for an hour. An object's events from before its Pod was created or placed are about a past trouble. */
+function sinceLastSuccess(events: readonly EventResource[]): EventResource[] {
+  const lastSuccess = new Map<string, number>()
+  for (const [index, event] of events.entries())
+    if (event.reason === 'SuccessfulCreate' || event.reason === 'Scheduled') lastSuccess.set(subjectOf(event), index)
+  return events.filter((event, index) => index >= (lastSuccess.get(subjectOf(event)) ?? 0))
+}
+
+/** `BackOff` follows every failure of a container, and never says which. */
+function isUsefulWarning({ type, reason }: EventResource): boolean {
+  return type === 'Warning' && reason !== 'BackOff'
+}
+
+function warningOf({ involvedObject: { kind = '', name = '' }, message = '' }: EventResource): Warning {
+  return { kind, name, message: oneLine(message) }
 }
 
 function subjectOf({ involvedObject: { kind, name } }: EventResource): string {
@@ -41,7 +41,7 @@ function subjectOf({ involvedObject: { kind, name } }: EventResource): string {
 /** The reasons of a speaker's events about its memberlist address, and that of kubelet for a new container. */
 const ADDRESS_REASONS = ['memberlistAddressLost', 'memberlistAddressRestored', 'Started']
 
-/** Those of the Pods whose speaker has lost its memberlist address. It cannot be queried there, but writes an event. */
+/** The Pods whose speaker has lost its memberlist address. Such a speaker cannot be queried, but writes an event. */
 export async function podsWithoutAddress(
   pods: readonly PodResource[],
   { kube, namespace }: Pick<LiveCluster, 'kube' | 'namespace'>,

@@ -11,7 +11,7 @@ import {
   readHealth,
   type WebhookTest,
 } from '../../source/index.ts'
-import { type Gathered, lacksHostNetwork, layer2OwnersIn, serviceNamed } from '../facts.ts'
+import { lacksHostNetwork, layer2OwnersIn, type ServiceFacts, serviceNamed } from '../facts.ts'
 import { evidenceAboutAccess } from './access.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
@@ -46,7 +46,7 @@ export async function gatherAbout(
   key: string,
   webhook: WebhookTest,
   probe?: ProbeOptions,
-): Promise<Gathered> {
+): Promise<ServiceFacts> {
   const listing = listCluster(live.kube, { namespace: live.namespace, own: key.split('/')[0] })
   const reading = listing.then(async cluster => readAbout(live, await withFrrK8sPods(cluster, live), key, probe))
   const health = readHealth(live, webhook)
@@ -70,11 +70,16 @@ export async function queryAbout(
   cluster: Cluster,
   key: string,
   probe?: ProbeOptions,
-): Promise<Gathered> {
+): Promise<ServiceFacts> {
   return withTests(live, await readAbout(live, cluster, key, probe), key, probe)
 }
 
-async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe?: ProbeOptions): Promise<Gathered> {
+async function readAbout(
+  live: LiveCluster,
+  cluster: Cluster,
+  key: string,
+  probe?: ProbeOptions,
+): Promise<ServiceFacts> {
   const speakers = live.speakers.withCertificatesOf(cluster)
   const reading = { kube: live.kube, http: live.http, namespace: live.namespace, mayTry: probe !== undefined }
   const querying = speakers.aboutService(key, cluster.pods ?? [], { generations: true, refresh: probe !== undefined })
@@ -102,7 +107,12 @@ async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe
 }
 
 /** A node that takes the address over during the tests looks like a foreign host, so then all is queried once more. */
-async function withTests(live: LiveCluster, gathered: Gathered, key: string, probe?: ProbeOptions): Promise<Gathered> {
+async function withTests(
+  live: LiveCluster,
+  gathered: ServiceFacts,
+  key: string,
+  probe?: ProbeOptions,
+): Promise<ServiceFacts> {
   if (probe === undefined) return gathered
   const tested = await testPath(live, gathered, key, probe)
   const owners = layer2OwnersIn(tested.answers.views)
@@ -114,7 +124,12 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
 }
 
 /** Lets the speakers test the routers with which they have no session, and then the path to the Service. */
-async function testPath(live: LiveCluster, gathered: Gathered, key: string, probe: ProbeOptions): Promise<Gathered> {
+async function testPath(
+  live: LiveCluster,
+  gathered: ServiceFacts,
+  key: string,
+  probe: ProbeOptions,
+): Promise<ServiceFacts> {
   const { cluster, answers } = gathered
   const { pods = [] } = cluster
   const speakers = live.speakers.withCertificatesOf(cluster)

@@ -5,7 +5,7 @@
  */
 import type { ProbeAnswer } from '../../../speaker-api/index.ts'
 import { answeredAmong, type PacketQuery, silentAmong } from '../../source/index.ts'
-import { announcingNodes, endpointNodes, hasLocalPolicy, type Tests } from '../facts.ts'
+import { announcingNodes, endpointNodes, hasLocalPolicy, type PathFacts } from '../facts.ts'
 import type { Sent } from '../path/follow.ts'
 import { namedInterfaces } from '../path/neighbor-answers.ts'
 import { pathOf } from '../path/observe.ts'
@@ -31,7 +31,7 @@ const LATE_REPLY = 'its ARP or NDP reply came too late'
 const MAX_SILENT = 4
 
 /** Speakers that did not answer before are not queried again. Those of earlier releases refuse the trace. */
-export async function probePath(subject: Tests, tests: PathTests): Promise<Probes> {
+export async function probePath(subject: PathFacts, tests: PathTests): Promise<Probes> {
   tests.onStep?.('Testing the path')
   let probes = await testFromNodes(new Round(subject, tests, 0), true)
   const isLossy = pathOf({ ...subject, probes }).observations.some(({ missed, sender }) => missed && sender === 'node')
@@ -124,7 +124,7 @@ async function testFromNodes(round: Round, isGentle: boolean): Promise<Probes> {
 }
 
 /** One node connects to each endpoint. The first also connects to the Service, which may lead to any of them. */
-function gentleConnections(isFirst: boolean, subject: Tests): string {
+function gentleConnections(isFirst: boolean, subject: PathFacts): string {
   const isDirect = hasLocalPolicy(subject) || announcingNodes(subject).length === 0
   if (!isFirst) return isDirect ? 'own' : 'none'
   return [isDirect ? 'own' : 'endpoint', 'clusterIP', ...(subject.client === undefined ? ['address'] : [])].join(',')

@@ -17,7 +17,7 @@ import {
   type SpeakerClient,
   silentAmong,
 } from '../../source/index.ts'
-import { announcingNodes, slicesOf, type Tests } from '../facts.ts'
+import { announcingNodes, type PathFacts, slicesOf } from '../facts.ts'
 import { follow, type Sent, type Traced } from '../path/follow.ts'
 import { MAX_PROBERS, nodeWith } from './probers.ts'
 
@@ -33,7 +33,7 @@ export interface PathTests {
 }
 
 export class Round {
-  readonly subject: Tests
+  readonly subject: PathFacts
   readonly speakers: SpeakerClient
   readonly request: { readonly service: string; readonly endpoints: string }
   /** Requests that were refused or late. What they would have tested is not known. */
@@ -50,7 +50,7 @@ export class Round {
    * speakers that failed in those rounds: one that timed out would do so again at every request.
    */
   constructor(
-    subject: Tests,
+    subject: PathFacts,
     { speakers, pods, endpoints, id }: PathTests,
     index: number,
     earlier: readonly Silent[] = [],

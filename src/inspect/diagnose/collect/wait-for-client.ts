@@ -1,7 +1,7 @@
 import { KubeError, sleep } from '../../../ports/index.ts'
 import type { CaptureAnswer } from '../../../speaker-api/index.ts'
 import { answeredAmong, type LiveCluster, type SpeakerAnswer, silentAmong } from '../../source/index.ts'
-import { addressesOf, type Captured, type Gathered, serviceNamed } from '../facts.ts'
+import { addressesOf, type Captured, type ServiceFacts, serviceNamed } from '../facts.ts'
 import { SETTLED_MS } from '../path/sources/capture.ts'
 import { isAnnouncing } from './probers.ts'
 
@@ -19,7 +19,7 @@ const QUERY_INTERVAL_MS = 1000
 export async function waitForClient(
   { speakers, clock }: Pick<LiveCluster, 'speakers' | 'clock'>,
   key: string,
-  gathered: Gathered,
+  gathered: ServiceFacts,
   { id, forMs, prompt }: Waiting,
 ): Promise<Captured | undefined> {
   const { cluster, client, answers } = gathered
@@ -46,7 +46,7 @@ export async function waitForClient(
   return { answers: await querySpeakers('stop', seen), silent, seconds }
 }
 
-function targetOf(key: string, { cluster }: Gathered): string | undefined {
+function targetOf(key: string, { cluster }: ServiceFacts): string | undefined {
   const service = serviceNamed(key, cluster)
   const addresses = service ? addressesOf({ service }) : []
   const ports = new Set((service?.spec?.ports ?? []).map(({ port }) => port))

@@ -1,19 +1,19 @@
 /** What is known about the path of hosts outside the cluster. */
-import type { Tests } from '../facts.ts'
+import type { PathFacts } from '../facts.ts'
 import { fail, warn } from '../finding.ts'
 import { crosses, type Observation } from './model.ts'
 import { pathOf } from './observe.ts'
 import type { RoundTrip } from './round-trips.ts'
 
 /** Whether packets of the client itself have got to the Service's address, and the replies back. */
-export function isClientReached(subject: Tests, node?: string): boolean {
+export function isClientReached(subject: PathFacts, node?: string): boolean {
   return pathOf(subject).observations.some(
     flow => flow.address && (node === undefined || flow.through === node) && crosses(flow, 'client', 'clientReply'),
   )
 }
 
 /** The severity of a node's setting that would lose replies: a failure only if `--client` is not seen to get any. */
-export function severityOn(node: string, subject: Tests) {
+export function severityOn(node: string, subject: PathFacts) {
   const own = pathOf(subject).observations.filter(
     ({ sender, start, port }) => sender === 'client' && start === 'client' && port,
   )
@@ -22,26 +22,26 @@ export function severityOn(node: string, subject: Tests) {
 }
 
 /** The pings from the Service's address whose reply has arrived: one for each address. */
-export function returnedTrips({ probes }: Tests): RoundTrip[] {
+export function returnedTrips({ probes }: PathFacts): RoundTrip[] {
   return (probes?.roundTrips ?? [])
     .filter(({ arrivedOn }) => arrivedOn !== undefined)
     .filter((trip, _, all) => all.find(({ address }) => address === trip.address) === trip)
 }
 
 /** How the replies of Pods to SYNs in the name of the client or the gateway have left the node. */
-export function spoofedReplies(subject: Tests): Observation[] {
+export function spoofedReplies(subject: PathFacts): Observation[] {
   const { observations } = pathOf(subject)
   return observations.filter(flow => flow.isSpoofed && flow.sender !== 'node' && !flow.missed && flow.to)
 }
 
 /** A port on which `--client` was sent replies to spoofed SYNs, and sent no reset back. */
-export function portWithoutReset(subject: Tests): Observation | undefined {
+export function portWithoutReset(subject: PathFacts): Observation | undefined {
   const replies = spoofedReplies(subject).filter(({ sender }) => sender === 'client')
   return replies.find(({ port }) => !replies.some(other => other.port === port && other.abort !== undefined))
 }
 
 /** The connections of real clients that speakers saw arrive. */
-export function capturedConnections(subject: Tests): Observation[] {
+export function capturedConnections(subject: PathFacts): Observation[] {
   return pathOf(subject).observations.filter(({ test, port }) => test === 'capture' && port !== undefined)
 }
 
@@ -51,7 +51,7 @@ export function arrivalOf({ protocol, from, address, port, arrivedOn, through }:
 }
 
 /** Describes the captured connection of a real client that was answered, if there is one. */
-export function howServed(subject: Tests): string | undefined {
+export function howServed(subject: PathFacts): string | undefined {
   const served = capturedConnections(subject).find(({ reached }) => reached === 'clientReply')
   return served && `${arrivalOf(served)}, and the reply leaves by ${served.interface} of ${served.node}`
 }

@@ -1,9 +1,9 @@
 /** What the probes say about the announcing nodes, through which the traffic of clients enters. */
 import type { ProbeAnswer, Reach } from '../../../speaker-api/index.ts'
-import { announcersIn, announcingNodes, decisionsOf, type Tests } from '../facts.ts'
+import { announcersIn, announcingNodes, decisionsOf, type PathFacts } from '../facts.ts'
 
 /** The probes of the announcing nodes, with the interfaces on which requests for this Service arrive. */
-export function entries(subject: Tests): ProbeAnswer[] {
+export function entries(subject: PathFacts): ProbeAnswer[] {
   const announcing = announcingNodes(subject)
   const routed = announcersIn(decisionsOf(subject, 'bgp'))
   return (subject.probes?.answers ?? [])
@@ -21,7 +21,7 @@ export function entries(subject: Tests): ProbeAnswer[] {
 }
 
 /** The interface of each tested node in the subnet of the address. */
-export function interfacesOnLink({ probes }: Tests) {
+export function interfacesOnLink({ probes }: PathFacts) {
   return (probes?.answers ?? []).flatMap(({ node, neighbors, interfaces }) => {
     const on = neighbors.find(({ onLink }) => onLink)?.interface
     return interfaces.filter(({ name }) => name === on).map(link => ({ ...link, node }))
@@ -31,14 +31,14 @@ export function interfacesOnLink({ probes }: Tests) {
 export type NodeReach = Reach & { readonly node: string }
 
 /** The routes of all nodes to `--client`, or else their default routes. */
-export function reachOfAll({ probes }: Tests): NodeReach[] {
+export function reachOfAll({ probes }: PathFacts): NodeReach[] {
   return (probes?.answers ?? []).flatMap(({ node, reach = [] }) =>
     reach.filter(({ to }) => to !== 'router').map(route => ({ ...route, node })),
   )
 }
 
 /** The routes that replies take. Nodes with the return path are left out, because their replies take other routes. */
-export function returnRoutes(subject: Tests): NodeReach[] {
+export function returnRoutes(subject: PathFacts): NodeReach[] {
   const routed = entries(subject).filter(({ hasReturnPath }) => !hasReturnPath)
   return reachOfAll(subject).filter(({ node }) => routed.some(entry => entry.node === node))
 }
@@ -48,7 +48,7 @@ export function routeText({ gateway, interface: name }: Reach): string {
 }
 
 /** A node whose speaker is silent gets test packets in case it announces. Only the explanation can rule that out. */
-export function mayAnnounce(node: string, subject: Tests): boolean {
+export function mayAnnounce(node: string, subject: PathFacts): boolean {
   const isUndecided = subject.explained === undefined && subject.answers.silent.some(speaker => speaker.node === node)
   return isUndecided || announcingNodes(subject).includes(node)
 }

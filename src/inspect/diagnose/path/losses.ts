@@ -1,6 +1,6 @@
 /** How a problem is declared that names a located loss, and the words that such problems share. */
 import { shortList } from '../../../core/text/words.ts'
-import { endpointsOf, hasLocalPolicy, type ServiceSubject, type Tests } from '../facts.ts'
+import { endpointsOf, hasLocalPolicy, type PathFacts, type ServiceSubject } from '../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../finding.ts'
 import type { Problem } from '../problem.ts'
 import { countOf, type Loss, type Observation, spanOf } from './model.ts'
@@ -55,7 +55,7 @@ export function sendersOf({ all }: Loss): string {
   return shortList([...new Set(all.map(({ from }) => from))].sort())
 }
 
-export function endpointAt(address: string | undefined, subject: Tests) {
+export function endpointAt(address: string | undefined, subject: PathFacts) {
   const { nodeName: node, targetRef } =
     endpointsOf(subject).find(endpoint => endpoint.addresses?.includes(address!)) ?? {}
   const pod = targetRef?.name
@@ -66,7 +66,7 @@ export function endpointAt(address: string | undefined, subject: Tests) {
 const PACKETS_PER_ENDPOINT = 4
 
 /** The endpoints of the lost packets. For a loss before address translation, the endpoints that no packet reached. */
-export function endpointsBehind({ to, through, port, sender, address = '', all, passed }: Loss, subject: Tests) {
+export function endpointsBehind({ to, through, port, sender, address = '', all, passed }: Loss, subject: PathFacts) {
   if (to !== undefined)
     return [...new Set(all.flatMap(flow => flow.to?.address ?? []))].sort().map(ip => endpointAt(ip, subject))
   const alike = pathOf(subject).observations.filter(

@@ -1,7 +1,7 @@
 /** Who answered when the nodes asked by ARP or NDP for the addresses of a Service. */
 import { groupBy } from '../../../core/collections/sets.ts'
 import type { NeighborAnswer, ServiceView } from '../../../speaker-api/index.ts'
-import { layer2Nodes, type Tests } from '../facts.ts'
+import { layer2Nodes, type PathFacts } from '../facts.ts'
 
 /** What the nodes found when they asked for one address. */
 interface Resolution {
@@ -18,7 +18,7 @@ interface Resolution {
   readonly subnet: string | undefined
 }
 
-export function resolutionsIn(subject: Tests): Resolution[] {
+export function resolutionsIn(subject: PathFacts): Resolution[] {
   const owners = layer2Nodes(subject)
   const { answers = [] } = subject.probes ?? {}
   if (owners.length === 0) return []
@@ -45,7 +45,7 @@ export function resolutionsIn(subject: Tests): Resolution[] {
   })
 }
 
-export function undisputed(subject: Tests): Resolution[] {
+export function undisputed(subject: PathFacts): Resolution[] {
   return resolutionsIn(subject).filter(({ others, reserved }) => others.size === 0 && reserved === undefined)
 }
 
@@ -60,7 +60,7 @@ export function protocolOf(ip: string): 'ARP' | 'NDP' {
 }
 
 /** The MAC that a neighbor entry for the address must have, in words. */
-export function macOfAddress(ip: string, subject: Tests): string {
+export function macOfAddress(ip: string, subject: PathFacts): string {
   const [owner] = layer2Nodes(subject)
   const asked = (subject.probes?.answers ?? []).flatMap(({ neighbors }) => neighbors)
   const [found] = asked.filter(request => request.ip === ip).flatMap(({ answers }) => answers)

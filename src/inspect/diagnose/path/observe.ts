@@ -1,7 +1,7 @@
 /** Collects the observations of all tests of a Service, and locates the losses. */
 import { memoized } from '../../../core/collections/memoized.ts'
 import { gapsIn } from '../collect/probers.ts'
-import type { Tests } from '../facts.ts'
+import type { PathFacts } from '../facts.ts'
 import { type Located, locate } from './locate.ts'
 import { fromCapture } from './sources/capture.ts'
 import { fromConnections } from './sources/connections.ts'
@@ -25,7 +25,7 @@ const SOURCES = [
   fromOwnConnections,
 ]
 
-export const pathOf = memoized((subject: Tests): Located => {
+export const pathOf = memoized((subject: PathFacts): Located => {
   const observations = SOURCES.flatMap(source => source(subject))
   return locate(observations, gapsIn(subject.probes).length === 0)
 })

@@ -1,6 +1,6 @@
 /** What is wrong with the routes and tunnels on which a node has sent packets that did not arrive. */
 import { nodeWith } from '../collect/probers.ts'
-import { probeOn, type Tests } from '../facts.ts'
+import { type PathFacts, probeOn } from '../facts.ts'
 import { isOnLink } from './locate.ts'
 import { type Description, endpointAt } from './losses.ts'
 import type { Loss } from './model.ts'
@@ -10,7 +10,7 @@ export const TUNNEL_ADVICE =
   "let the tunnel's packets pass the firewalls of the nodes and the network (VXLAN: UDP 8472 or 4789); " +
   'compare its ID, port and peers on both nodes, and try it without checksum offload'
 
-export function isTunnel(name: string | undefined, node: string | undefined, subject: Tests): boolean {
+export function isTunnel(name: string | undefined, node: string | undefined, subject: PathFacts): boolean {
   return probeOn(node, subject)?.tunnels?.includes(name ?? '') ?? false
 }
 
@@ -23,14 +23,14 @@ export function withoutOwnRoute(node: string, pod: string): Description {
 }
 
 /** The connections that do work between nodes. They show what a route to Pods looks like in this cluster. */
-export function workingRoutes(subject: Tests) {
+export function workingRoutes(subject: PathFacts) {
   return testedIn(subject).flatMap(({ tried }) =>
     tried.filter(({ interface: by, on, from }) => by && on && on !== from),
   )
 }
 
 /** Describes the wrong route or neighbor entry by which the node has sent the lost packets, if there is one. */
-export function misdirected(loss: Loss, subject: Tests): Description | undefined {
+export function misdirected(loss: Loss, subject: PathFacts): Description | undefined {
   const { node, next, nextHop, interface: by, isAnswer, arrivedOn, to, source } = loss
   const { nodes } = subject.cluster.snapshot
   const hop = nextHop?.address ?? ''
@@ -65,7 +65,7 @@ export function misdirected(loss: Loss, subject: Tests): Description | undefined
   }
 }
 
-function isUnusual({ node, next, nextHop, to, interface: by }: Loss, subject: Tests): boolean {
+function isUnusual({ node, next, nextHop, to, interface: by }: Loss, subject: PathFacts): boolean {
   const hop = nextHop?.address
   const working = workingRoutes(subject)
   const own = probeOn(node, subject)?.connections.find(({ address }) => address === to?.address)

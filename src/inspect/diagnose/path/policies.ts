@@ -2,7 +2,7 @@
 import type { PolicyRule } from '../../../api/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import type { Backend } from '../evidence.ts'
-import { hasLocalPolicy, isInRange, realClientAdvice, slicesOf, type Tests } from '../facts.ts'
+import { hasLocalPolicy, isInRange, type PathFacts, realClientAdvice, slicesOf } from '../facts.ts'
 import type { Details } from '../finding.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
 import { type Tested, testedIn } from './tested-endpoints.ts'
@@ -20,7 +20,7 @@ type Endpoints = readonly { readonly pod: string | undefined }[]
 export function policiesAgainst(
   endpoints: Endpoints,
   flow: Pick<Observation, 'source' | 'protocol' | 'to'>,
-  subject: Tests,
+  subject: PathFacts,
 ): string[] {
   const packet = { source: flow.source ?? '', protocol: flow.protocol ?? 'TCP', port: flow.to?.port }
   const ports = packet.port ? [packet.port] : slicesOf(subject).flatMap(({ ports }) => ports?.map(({ port }) => port))
@@ -32,7 +32,7 @@ export function policiesAgainst(
 }
 
 /** Marks the loss of a flow that was not masqueraded as doubtful, if a filter may have dropped it for its source. */
-export function withSourceDoubt(flow: Observation, subject: Tests): Observation {
+export function withSourceDoubt(flow: Observation, subject: PathFacts): Observation {
   const { sender, through = flow.from, to, end = 'node', obstacle } = flow
   const isFiltered = mayEndAt(flow, 'podReply') || (mayEndAt(flow, 'forwarded') && end === 'node' && !obstacle)
   if (sender !== 'node' || !isFiltered) return flow
@@ -53,13 +53,13 @@ function mayFilterBySource({ node, own, answered, unanswered }: Tested): boolean
   return unanswered.length > 0 && answered.every(from => from === node) && (own?.isOpen || own?.isRefused === false)
 }
 
-function admittedRanges(endpoints: Endpoints, { clues }: Tests): string[] {
+function admittedRanges(endpoints: Endpoints, { clues }: PathFacts): string[] {
   return endpoints
     .flatMap(({ pod = '' }) => clues?.backends?.[pod]?.ingress ?? [])
     .flatMap(({ from = [] }) => from.flatMap(({ ipBlock }) => ipBlock?.cidr ?? []))
 }
 
-export function aboutPolicy(policies: readonly string[], loss: Loss, subject: Tests): Details {
+export function aboutPolicy(policies: readonly string[], loss: Loss, subject: PathFacts): Details {
   // On an overlay, a node masquerades with the address of its tunnel.
   const seen = loss.all.find(({ node, through, source }) => source && node !== through)
   const masqueraded = `the nodes' masquerade addresses${seen ? ` (${seen.through} uses ${seen.source})` : ''}`
@@ -72,7 +72,7 @@ export function aboutPolicy(policies: readonly string[], loss: Loss, subject: Te
   }
 }
 
-export function withClientAdvice(fix: string, { status }: Loss, subject: Tests): string {
+export function withClientAdvice(fix: string, { status }: Loss, subject: PathFacts): string {
   return status === 'unknown' ? `${realClientAdvice(subject)}; if the client fails too, ${fix}` : fix
 }
 

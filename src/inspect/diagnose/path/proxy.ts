@@ -1,10 +1,10 @@
 /** What a node's own connections and the health port say about its kube-proxy. */
 import { parseEndpoints } from '../../../api/index.ts'
-import { probeOn, slicesOf, type Tests } from '../facts.ts'
+import { type PathFacts, probeOn, slicesOf } from '../facts.ts'
 import type { Details } from '../finding.ts'
 
 /** kube-proxy also translates the node's own connections, which other rules for arriving packets do not touch. */
-export function proxyOn(node: string, subject: Tests) {
+export function proxyOn(node: string, subject: PathFacts) {
   const { connections = [], proxyProblem, proxyKnowsNoEndpoint } = probeOn(node, subject) ?? {}
   const isClosed = (what: string) => connections.some(({ to, isOpen }) => to === what && !isOpen)
   // kube-proxy rejects with "port unreachable", so a connection that is prohibited says nothing about it.
@@ -29,12 +29,12 @@ export function proxyOn(node: string, subject: Tests) {
   }
 }
 
-export function endpointPortNames(subject: Tests): string[] {
+export function endpointPortNames(subject: PathFacts): string[] {
   return [...new Set(slicesOf(subject).flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))]
 }
 
 /** The ports of a Service with ready endpoints for which kube-proxy finds none, as it matches ports by name. */
-export function portsWithoutEndpoint(subject: Tests) {
+export function portsWithoutEndpoint(subject: PathFacts) {
   if (!slicesOf(subject).some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return []
   const names = endpointPortNames(subject)
   return (subject.service.spec?.ports ?? []).filter(

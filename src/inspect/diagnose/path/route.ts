@@ -1,5 +1,5 @@
 /** The path as users see it: the machines from the client to the Pod and back, and where packets end. */
-import { announcingNodes, layer2Nodes, type Tests } from '../facts.ts'
+import { announcingNodes, layer2Nodes, type PathFacts } from '../facts.ts'
 import { isForwarded, type Located } from './locate.ts'
 import { endpointAt } from './losses.ts'
 import { crosses, type Hop, indexOf } from './model.ts'
@@ -17,7 +17,7 @@ export interface Stop {
 }
 
 /** The route of the first loss, or else of a delivered flow. Undefined if no node announces, or none has tested. */
-export function routeOf(subject: Tests): Route | undefined {
+export function routeOf(subject: PathFacts): Route | undefined {
   const { disposition, losses, observations } = pathOf(subject)
   const loss = losses.find(({ status }) => status === 'fail')
   const flow = loss ?? observations.find(isForwarded)

@@ -1,6 +1,6 @@
 /** The possible causes of a loss at each hop. The more hops a loss spans, the more causes remain. */
 import { shortList } from '../../../core/text/words.ts'
-import { hasLocalPolicy, probeOn, type Tests } from '../facts.ts'
+import { hasLocalPolicy, type PathFacts, probeOn } from '../facts.ts'
 import type { Candidate } from '../finding.ts'
 import { isSporadic } from './locate.ts'
 import { endpointsBehind, RULES } from './losses.ts'
@@ -12,7 +12,7 @@ import { closedBehind, type Tested, testedBy, testedIn } from './tested-endpoint
  * Classifies a loss that may be at several hops, as with eBPF or a speaker that does not trace. Undefined for any
  * other loss, and if its endpoint answers nobody.
  */
-export function wideKindOf(loss: Loss, subject: Tests) {
+export function wideKindOf(loss: Loss, subject: PathFacts) {
   const { test, end, reached, through } = loss
   const isWide =
     test === 'trace' ? end === 'unknown' && !isSporadic(loss) : ['syn', 'proxy', 'remote', 'local'].includes(test)
@@ -28,7 +28,7 @@ export function wideKindOf(loss: Loss, subject: Tests) {
 }
 
 /** The endpoints of the lost flows that answer some nodes, and not others. */
-export function cutOffBehind({ all, through, start }: Loss, subject: Tests): Tested[] {
+export function cutOffBehind({ all, through, start }: Loss, subject: PathFacts): Tested[] {
   const local = testedIn(subject).filter(({ node }) => hasLocalPolicy(subject) && node === through)
   return (start === 'link' ? local : testedBy(all, subject)).filter(
     endpoint => endpoint.answered.length * endpoint.unanswered.length > 0,
@@ -36,11 +36,11 @@ export function cutOffBehind({ all, through, start }: Loss, subject: Tests): Tes
 }
 
 /** The name of the program that forwards Services on the node. */
-export function proxyName(node: string, { probes }: Tests): string {
+export function proxyName(node: string, { probes }: PathFacts): string {
   return probes?.bypassed?.includes(node) ? "the CNI's eBPF data path" : 'kube-proxy'
 }
 
-export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
+export function suspectsOf(loss: Loss, subject: PathFacts): Candidate[] {
   const { through = loss.from, address, port, rejection } = loss
   const host = endpointsBehind(loss, subject).find(({ node }) => node !== through)?.node
   const verb = rejection ? 'rejects' : 'drops'
@@ -96,7 +96,7 @@ export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
 }
 
 /** Unlike the other suspects, a NetworkPolicy is known to exist, so it comes first. */
-function closedPolicies(loss: Loss, subject: Tests): Candidate[] {
+function closedPolicies(loss: Loss, subject: PathFacts): Candidate[] {
   // If the endpoints answer only some nodes, `wideKindOf` has already weighed the policy.
   if (!mayEndAt(loss, 'pod') || cutOffBehind(loss, subject).length > 0) return []
   const policies = policiesAgainst(endpointsBehind(loss, subject), loss, subject)

@@ -1,12 +1,12 @@
 /** The results of the nodes' connections to the endpoints, which help to name the cause of a loss. */
 import { groupBy } from '../../../core/collections/sets.ts'
-import { endpointsOf, hasLocalPolicy, type Tests } from '../facts.ts'
+import { endpointsOf, hasLocalPolicy, type PathFacts } from '../facts.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
 
 /** One port of an endpoint. */
 export type Tested = ReturnType<typeof testedIn>[number]
 
-export function testedIn(subject: Tests) {
+export function testedIn(subject: PathFacts) {
   const all = (subject.probes?.answers ?? [])
     .flatMap(({ node, connections }) => connections.map(connection => ({ ...connection, from: node })))
     .filter(({ to }) => to === 'endpoint')
@@ -38,19 +38,19 @@ export function testedIn(subject: Tests) {
 }
 
 /** The endpoints of the flows. */
-export function testedBy(flows: readonly Observation[], subject: Tests): Tested[] {
+export function testedBy(flows: readonly Observation[], subject: PathFacts): Tested[] {
   return testedIn(subject).filter(({ address, port, protocol }) =>
     flows.some(flow => flow.to?.address === address && flow.to.port === port && flow.protocol === protocol),
   )
 }
 
 /** The endpoints in which the packets may have ended, and which answer no node that clients need. */
-export function closedBehind(loss: Loss, subject: Tests): Tested[] {
+export function closedBehind(loss: Loss, subject: PathFacts): Tested[] {
   const isClosed = ({ answered, own }: Tested) =>
     answered.length === 0 || (hasLocalPolicy(subject) && own?.isOpen === false)
   return mayEndAt(loss, 'podReply') ? testedBy(loss.all, subject).filter(isClosed) : []
 }
 
-export function untestedIn({ probes }: Tests): string[] {
+export function untestedIn({ probes }: PathFacts): string[] {
   return [...new Set(probes?.answers.flatMap(({ untested = [] }) => untested))]
 }

@@ -1,6 +1,6 @@
 /** The packets of real clients, which the speakers have captured (`--wait-for-client`). */
 import { groupBy } from '../../../../core/collections/sets.ts'
-import { layer2Nodes, type Tests } from '../../facts.ts'
+import { layer2Nodes, type PathFacts } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 
 /** After this time TCP has repeated an unanswered packet twice, after 1 s and 3 s (RFC 6298 sections 2.1 and 5.5). */
@@ -11,7 +11,7 @@ const UNACKNOWLEDGED = 3
 const FLOW = { test: 'capture', sender: 'client', start: 'client', count: REPEATED } as const
 
 /** ARP and NDP count only if no connection has followed. */
-export function fromCapture(subject: Tests): Observation[] {
+export function fromCapture(subject: PathFacts): Observation[] {
   const connections = connectionsIn(subject)
   if (connections.length === 0) return unfollowedRequests(subject)
   // If other clients are served, an unanswered client may be a port scanner.
@@ -20,7 +20,7 @@ export function fromCapture(subject: Tests): Observation[] {
 }
 
 /** Joins what all nodes saw of each connection, because with direct server return the reply leaves another node. */
-function connectionsIn(subject: Tests): Observation[] {
+function connectionsIn(subject: PathFacts): Observation[] {
   const all = (subject.captured?.answers ?? []).flatMap(({ node, clients }) => clients.map(flow => ({ ...flow, node })))
   const groups = groupBy(all, ({ protocol, from, fromPort, ip, port }) => [protocol, from, fromPort, ip, port].join())
   return [...groups.values()].flatMap((seen): Observation | [] => {
@@ -50,7 +50,7 @@ function connectionsIn(subject: Tests): Observation[] {
   })
 }
 
-function unfollowedRequests(subject: Tests): Observation[] {
+function unfollowedRequests(subject: PathFacts): Observation[] {
   const owners = layer2Nodes(subject)
   const hasListened = (owner: string) => subject.captured?.answers.some(({ node }) => node === owner)
   if (owners.length === 0 || !owners.every(hasListened) || hasMissedPackets(subject)) return []
@@ -70,12 +70,12 @@ function unfollowedRequests(subject: Tests): Observation[] {
 }
 
 /** For each host and address: what the nodes saw of its ARP or NDP requests. */
-export function capturedRequests({ captured }: Tests) {
+export function capturedRequests({ captured }: PathFacts) {
   const { answers = [] } = captured ?? {}
   const all = answers.flatMap(({ node, neighbors }) => neighbors.map(request => ({ ...request, node })))
   return [...groupBy(all, ({ from, ip }) => `${from} ${ip}`).values()]
 }
 
-export function hasMissedPackets({ captured }: Tests): boolean {
+export function hasMissedPackets({ captured }: PathFacts): boolean {
   return captured?.answers.some(({ isIncomplete }) => isIncomplete) ?? false
 }

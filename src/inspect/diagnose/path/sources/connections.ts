@@ -1,16 +1,16 @@
 /** Connections of nodes: to the endpoints, and to the Service, which kube-proxy forwards as it does for clients. */
 import type { Connection } from '../../../../speaker-api/index.ts'
-import { announcingNodes, endpointNodes, hasLocalPolicy, sourceRanges, type Tests } from '../../facts.ts'
+import { announcingNodes, endpointNodes, hasLocalPolicy, type PathFacts, sourceRanges } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
 
-export function fromConnections(subject: Tests): Observation[] {
+export function fromConnections(subject: PathFacts): Observation[] {
   return (subject.probes?.answers ?? []).flatMap(({ node, connections }) =>
     connections.flatMap(attempt => (attempt.to === 'endpoint' ? toEndpoint : toService)(attempt, node, subject) ?? []),
   )
 }
 
-function toEndpoint(connection: Connection, from: string, subject: Tests): Observation | undefined {
+function toEndpoint(connection: Connection, from: string, subject: PathFacts): Observation | undefined {
   const { address, port, protocol = 'TCP', on, isOpen, isRefused, isIgnored, why, loses, passes } = connection
   const isLocal = on === from
   // With the policy Local, clients reach an endpoint only through its own node.
@@ -45,7 +45,7 @@ function toEndpoint(connection: Connection, from: string, subject: Tests): Obser
  * One stalled connection between nodes may only have lost a packet. A few programs are slow, or keep a connection open
  * that the client has closed, but then all their Pods do.
  */
-function stalled({ port }: Connection, isLocal: boolean, { probes }: Tests): Partial<Observation> {
+function stalled({ port }: Connection, isLocal: boolean, { probes }: PathFacts): Partial<Observation> {
   if (!isLocal) return { count: 1, doubt: undefined }
   const reacts = (attempt: Connection) =>
     attempt.to === 'endpoint' && attempt.port === port && attempt.isOpen && !attempt.isIgnored
@@ -55,7 +55,7 @@ function stalled({ port }: Connection, isLocal: boolean, { probes }: Tests): Par
 function toService(
   { to, address, port, isOpen, isProhibited, why }: Connection,
   from: string,
-  subject: Tests,
+  subject: PathFacts,
 ): Observation | undefined {
   const { spec, status } = subject.service
   const isClosedToNodes =

@@ -1,11 +1,11 @@
 /** ARP and NDP requests of nodes: for the Service's address, and with BGP for the next hop of its route. */
-import { addressesOf, layer2Nodes, probeOn, type Tests } from '../../facts.ts'
+import { addressesOf, layer2Nodes, type PathFacts, probeOn } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { undisputed } from '../neighbor-answers.ts'
 
 const FLOW = { test: 'arp', sender: 'node', start: 'router', count: REPEATED } as const
 
-export function fromNeighbors(subject: Tests): Observation[] {
+export function fromNeighbors(subject: PathFacts): Observation[] {
   const [through] = layer2Nodes(subject)
   const forAddress = undisputed(subject).flatMap(({ ip, requests }) =>
     requests.map(
@@ -28,7 +28,7 @@ function endOfRequest(
   ip: string,
   requester: string,
   owner: string,
-  subject: Tests,
+  subject: PathFacts,
 ): Pick<Observation, 'reached' | 'missed' | 'arrivedOn'> {
   const { arrived, requests } = subject.probes!
   const macs = probeOn(requester, subject)!.interfaces.map(({ mac }) => mac)
@@ -40,7 +40,7 @@ function endOfRequest(
   return { reached: arrived?.[ip] === undefined ? 'router' : 'arpRequest', missed: 'link' }
 }
 
-function forNextHops(subject: Tests): Observation[] {
+function forNextHops(subject: PathFacts): Observation[] {
   const { unresolved = [], attempts = [], traced = [] } = subject.probes ?? {}
   const answered = [...addressesOf(subject), ...[...attempts, ...traced].map(({ via }) => via)]
   return unresolved

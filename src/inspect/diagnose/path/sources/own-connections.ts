@@ -1,8 +1,8 @@
 /** Real connections, which `metallbctl` makes if it runs on the client. */
-import { announcingNodes, type Tests } from '../../facts.ts'
+import { announcingNodes, type PathFacts } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 
-export function fromOwnConnections(subject: Tests): Observation[] {
+export function fromOwnConnections(subject: PathFacts): Observation[] {
   const { clientConnections = [], client, probes } = subject
   const announcing = announcingNodes(subject)
   const through = announcing.length === 1 ? announcing[0] : undefined

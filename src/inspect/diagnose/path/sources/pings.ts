@@ -1,11 +1,11 @@
 /** Pings of announcing nodes to the client or the gateway. */
-import type { Tests } from '../../facts.ts'
+import type { PathFacts } from '../../facts.ts'
 import { reachOfAll, returnRoutes } from '../entry-nodes.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { fromTraces } from './traces.ts'
 
 /** Pings from the node's own address. Many hosts ignore pings, so a loss counts only if another node is answered. */
-export function fromPings(subject: Tests): Observation[] {
+export function fromPings(subject: PathFacts): Observation[] {
   return returnRoutes(subject).flatMap(
     ({ node, to, address, gateway, answersPing, loses, passes }): Observation | [] => {
       const others = reachOfAll(subject).filter(ping => ping.address === address)
@@ -30,7 +30,7 @@ export function fromPings(subject: Tests): Observation[] {
 }
 
 /** Pings from the Service's address. A host's reply, like its reset of a spoofed SYN, takes the path of requests. */
-export function fromRoundTrips(subject: Tests): Observation[] {
+export function fromRoundTrips(subject: PathFacts): Observation[] {
   const { roundTrips = [], gatewayTrips = [] } = subject.probes ?? {}
   const trips = [...gatewayTrips, ...roundTrips]
   const resets = fromTraces(subject).filter(({ abort, sender }) => abort && sender !== 'node')

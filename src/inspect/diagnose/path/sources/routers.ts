@@ -1,10 +1,10 @@
 /** Packets that nodes have sent to their BGP routers, which should forward them to an announcing node. */
-import { layer2Nodes, sourceRanges, type Tests } from '../../facts.ts'
+import { layer2Nodes, type PathFacts, sourceRanges } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 
 const FLOW = { test: 'router', sender: 'node', through: undefined, start: 'router' } as const
 
-export function fromRouters(subject: Tests): Observation[] {
+export function fromRouters(subject: PathFacts): Observation[] {
   const { traced = [], viaRouters = [] } = subject.probes ?? {}
   const followed = traced.flatMap(({ kind, fates, ...series }) =>
     fates
@@ -26,7 +26,11 @@ export function fromRouters(subject: Tests): Observation[] {
 }
 
 /** A route server forwards nothing, and a firewall may treat nodes differently. A missing route is missing for all. */
-function doubtAbout({ address, via }: Observation, all: readonly Observation[], subject: Tests): Observation['doubt'] {
+function doubtAbout(
+  { address, via }: Observation,
+  all: readonly Observation[],
+  subject: PathFacts,
+): Observation['doubt'] {
   const alike = all.filter(flow => flow.address === address)
   if (layer2Nodes(subject).length > 0 || alike.some(({ missed }) => !missed))
     return subject.client === undefined ? 'notNeeded' : 'notRepresentative'

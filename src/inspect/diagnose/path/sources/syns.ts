@@ -1,10 +1,10 @@
 /** Single SYNs that nodes have sent to an announcing node, short and long. Only the sender sees what comes of them. */
-import { endpointNodes, hasLocalPolicy, sourceRanges, type Tests } from '../../facts.ts'
+import { endpointNodes, hasLocalPolicy, type PathFacts, sourceRanges } from '../../facts.ts'
 import { mayAnnounce } from '../entry-nodes.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
 
-export function fromSyns(subject: Tests): Observation[] {
+export function fromSyns(subject: PathFacts): Observation[] {
   return (subject.probes?.attempts ?? []).flatMap(({ answer, ...attempt }): Observation | [] => {
     const flow = {
       ...attempt,

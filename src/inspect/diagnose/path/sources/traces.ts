@@ -1,5 +1,5 @@
 /** Numbered packets, which `follow.ts` has followed from node to node. */
-import { isLetIn, probeOn, type Tests } from '../../facts.ts'
+import { isLetIn, type PathFacts, probeOn } from '../../facts.ts'
 import { mayAnnounce } from '../entry-nodes.ts'
 import type { Traced } from '../follow.ts'
 import { type Ending, type Hop, type Observation, REPEATED } from '../model.ts'
@@ -7,7 +7,7 @@ import { withSourceDoubt } from '../policies.ts'
 
 const SENDERS = { node: 'node', comparison: 'node', router: 'node', client: 'client', gateway: 'gateway' } as const
 
-export function fromTraces(subject: Tests): Observation[] {
+export function fromTraces(subject: PathFacts): Observation[] {
   return (subject.probes?.traced ?? [])
     .filter(({ kind, source }) => kind !== 'router' && isLetIn(source, subject.service))
     .flatMap((series, index) =>
@@ -15,7 +15,7 @@ export function fromTraces(subject: Tests): Observation[] {
     )
 }
 
-function observe(ending: Ending, series: Traced, subject: Tests): Observation | undefined {
+function observe(ending: Ending, series: Traced, subject: PathFacts): Observation | undefined {
   const { kind, fates: _, source, ...flow } = series
   const isSpoofed = kind !== 'node'
   // Only the sender of a SYN over a link is sure to see the reply.
@@ -42,7 +42,7 @@ function observe(ending: Ending, series: Traced, subject: Tests): Observation | 
   return (ending.source ?? source) === source ? withSourceDoubt(observation, subject) : observation
 }
 
-function hopsOf(ending: Ending, { kind, through, protocol }: Traced, subject: Tests): [reached: Hop, missed?: Hop] {
+function hopsOf(ending: Ending, { kind, through, protocol }: Traced, subject: PathFacts): [reached: Hop, missed?: Hop] {
   const { end, node, isAnswer, to, nextHop } = ending
   const isEntry = node === through
   switch (end) {
@@ -67,7 +67,7 @@ function hopsOf(ending: Ending, { kind, through, protocol }: Traced, subject: Te
 }
 
 /** A host that gets the reply to a spoofed SYN resets the connection. That is a real packet on the path of clients. */
-export function fromResets(subject: Tests): Observation[] {
+export function fromResets(subject: PathFacts): Observation[] {
   const aborted = fromTraces(subject).filter(flow => flow.sender === 'client' && flow.abort?.node === flow.through)
   return aborted
     .filter(({ through }) => !aborted.some(other => other.through === through && other.abort!.isForwarded))

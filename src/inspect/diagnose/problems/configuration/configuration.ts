@@ -11,8 +11,8 @@ import { namesOf } from '../../causes/frr-faults.ts'
 import { CONFIGURATION_KINDS, missedBy } from '../../causes/processes.ts'
 import { sessionsOfService } from '../../causes/sessions.ts'
 import {
+  type ClusterEvidence,
   type ConfigSubject,
-  type Known,
   remedyOf,
   type ServiceSubject,
   stateOf,
@@ -214,7 +214,7 @@ function mayBeOver(subject: ServiceSubject): boolean {
 /** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
 function adviceOnRefusal(
   { code, cause = '' }: ConfigRefusal,
-  { cluster, clues: { frrAdditions } = {} }: Known,
+  { cluster, clues: { frrAdditions } = {} }: ClusterEvidence,
 ): string {
   if (code === 'invalid') return VALIDATE
   if (isForbidden(cause)) return remedyFor(cause) ?? VALIDATE
@@ -234,7 +234,10 @@ function adviceOnRefusal(
 }
 
 /** Only the daemons read Secrets, so `validate` would find nothing. */
-function adviceOnSecret({ code, message, object, field }: ConfigRefusal, { cluster }: Known): string | undefined {
+function adviceOnSecret(
+  { code, message, object, field }: ConfigRefusal,
+  { cluster }: ClusterEvidence,
+): string | undefined {
   const { peers = [] } = cluster.snapshot
   if (code === 'invalid' ? field !== 'spec.passwordSecret' : !isAboutSecret(message)) return undefined
   const named = peers.filter(({ metadata }) => object === undefined || metadata.name === object.name)

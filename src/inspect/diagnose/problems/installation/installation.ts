@@ -10,7 +10,7 @@ import { controllersNotDeleted, type PodTrouble, podTroubleOf } from '../../caus
 import { controllerComplaints } from '../../causes/processes.ts'
 import { whyWebhookFails } from '../../causes/webhook.ts'
 import { whyNoPod } from '../../causes/workloads.ts'
-import { type Gathered, isLost, namespaceOf } from '../../facts.ts'
+import { isLost, namespaceOf, type ServiceFacts } from '../../facts.ts'
 import { fail, pass, skipped, unknown, warn } from '../../finding.ts'
 import { defineProblems } from '../../problem.ts'
 
@@ -213,7 +213,7 @@ export const INSTALLATION = defineProblems([
 ])
 
 /** A controller that is ready and does not renew its Lease says why in its log. */
-function abandoned({ message }: Reason, gathered: Gathered): PodTrouble {
+function abandoned({ message }: Reason, gathered: ServiceFacts): PodTrouble {
   const said = controllerComplaints(gathered)
   if (said.length === 0) return { cause: `its Lease is abandoned (${message})` }
   return {
@@ -224,7 +224,7 @@ function abandoned({ message }: Reason, gathered: Gathered): PodTrouble {
 }
 
 /** The controller's node, if the controller fails and so does everything else on that node. */
-function lostControllerNode(gathered: Gathered): string | undefined {
+function lostControllerNode(gathered: ServiceFacts): string | undefined {
   const { cluster } = gathered
   if (controllerTrouble(cluster) === undefined && cluster.webhookTrouble === undefined) return undefined
   const nodes = controllerNodes(cluster)

@@ -5,7 +5,7 @@ import { whyIdle } from '../../../explain/index.ts'
 import { bgpModeOf, type Component, containerOf, healthPortOf, podsOf, settingOf } from '../../../source/index.ts'
 import { wholeLine } from '../../causes/daemon-errors.ts'
 import type { Denial } from '../../evidence.ts'
-import { errorsLoggedBy, type Gathered, lacksHostNetwork } from '../../facts.ts'
+import { errorsLoggedBy, lacksHostNetwork, type ServiceFacts } from '../../facts.ts'
 import { type Fault, type Finding, fail, warn } from '../../finding.ts'
 import { defineProblems } from '../../problem.ts'
 
@@ -64,9 +64,9 @@ export const SETUP = defineProblems([
 ])
 
 /** `isFatal`: it fails even while the Service works, as the process announces nothing or is ended again and again. */
-type Rule = (pod: PodResource, gathered: Gathered) => (Fault & { readonly isFatal?: true }) | undefined
+type Rule = (pod: PodResource, gathered: ServiceFacts) => (Fault & { readonly isFatal?: true }) | undefined
 
-function faultOf(pod: PodResource, rules: readonly Rule[], gathered: Gathered): ReturnType<Rule> {
+function faultOf(pod: PodResource, rules: readonly Rule[], gathered: ServiceFacts): ReturnType<Rule> {
   return rules.map(rule => rule(pod, gathered)).find(Boolean)
 }
 
@@ -108,7 +108,7 @@ function withoutToken(pod: PodResource): Fault | undefined {
 }
 
 /** Clusters without kube-proxy set these on purpose, so they count only while the process waits at its start. */
-function otherApiServer(pod: PodResource, { clues }: Gathered): Fault | undefined {
+function otherApiServer(pod: PodResource, { clues }: ServiceFacts): Fault | undefined {
   const given = ['KUBERNETES_SERVICE_HOST', 'KUBERNETES_SERVICE_PORT'].flatMap(name => {
     const value = settingOf(pod, undefined, name)
     return value === undefined ? [] : `${name}=${value}`
@@ -130,7 +130,7 @@ function onlyWebhook(pod: PodResource): Fault | undefined {
   }
 }
 
-function withoutEgress(pod: PodResource, { clues }: Gathered): Fault | undefined {
+function withoutEgress(pod: PodResource, { clues }: ServiceFacts): Fault | undefined {
   const policies = shortList(clues?.isolatedBy?.egress ?? [])
   const hasComplaint = (clues?.logs?.[pod.metadata.name] ?? errorsLoggedBy(pod.metadata.name, clues)).length
   const ports = clues?.apiServerPorts?.join(', ') || 'as in kubectl -n default get endpointslice kubernetes'
@@ -164,7 +164,7 @@ function withoutHostNetwork(pod: PodResource): ReturnType<Rule> {
 }
 
 /** The kernel gives the capabilities of a container to root only. BGP needs none. */
-function withoutRoot(pod: PodResource, { cluster }: Gathered): ReturnType<Rule> {
+function withoutRoot(pod: PodResource, { cluster }: ServiceFacts): ReturnType<Rule> {
   const user = containerOf(pod)?.securityContext?.runAsUser ?? pod.spec?.securityContext?.runAsUser
   if (!user || !cluster.snapshot.l2Advertisements?.length) return undefined
   return {
@@ -174,7 +174,7 @@ function withoutRoot(pod: PodResource, { cluster }: Gathered): ReturnType<Rule> 
   }
 }
 
-function withoutFrr(pod: PodResource, { cluster }: Gathered): Fault | undefined {
+function withoutFrr(pod: PodResource, { cluster }: ServiceFacts): Fault | undefined {
   const { containers = [] } = pod.spec ?? {}
   if (bgpModeOf([pod]) !== 'frr' || containers.some(({ name }) => name === 'frr')) return undefined
   if (!cluster.snapshot.peers?.length) return undefined

@@ -6,7 +6,7 @@ import { podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
 import { logEvidence, shortLine } from '../../causes/daemon-errors.ts'
 import { listPods } from '../../causes/processes.ts'
-import { errorsLoggedBy, type Gathered, namespaceOf, remedyOf, speakerOn } from '../../facts.ts'
+import { errorsLoggedBy, namespaceOf, remedyOf, type ServiceFacts, speakerOn } from '../../facts.ts'
 import { fail, quoted, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -101,7 +101,7 @@ function adviceOnSilence(node: string, isUnreachable: boolean | undefined): stri
   return seeDocs('docs/guide/troubleshooting.md#rbac-for-querying-speakers')
 }
 
-function areAllSilent({ cluster, answers: { views, silent } }: Gathered): boolean {
+function areAllSilent({ cluster, answers: { views, silent } }: ServiceFacts): boolean {
   const { absent } = membersOf(cluster)
   const ready = silent.filter(({ node }) => !absent.has(node))
   return views.length === 0 && ready.length > 0 && ready.every(({ isUnreachable }) => isUnreachable)

@@ -8,13 +8,13 @@ import { listPods, runningOn } from '../../causes/processes.ts'
 import { whyNoPod, workloadOf } from '../../causes/workloads.ts'
 import {
   announcersIn,
+  type ClusterEvidence,
   decisionsOf,
   endpointNodes,
-  type Gathered,
   hasLocalPolicy,
-  type Known,
   type NodeSubject,
   namespaceOf,
+  type ServiceFacts,
   type ServiceSubject,
   speakerOn,
   stateOf,
@@ -149,7 +149,7 @@ function isFrrDown(node: string, cluster: Cluster): boolean {
   return speakerOn(node, cluster)?.status?.containerStatuses?.find(({ name }) => name === 'frr')?.ready === false
 }
 
-function notReady(gathered: Gathered) {
+function notReady(gathered: ServiceFacts) {
   const running = runningOn(gathered)
   const { absent, stale } = membersOf(gathered.cluster)
   return [...absent]
@@ -166,7 +166,7 @@ function notReady(gathered: Gathered) {
     })
 }
 
-function withoutDaemon(node: string, { cluster, clues }: Known): Details | undefined {
+function withoutDaemon(node: string, { cluster, clues }: ClusterEvidence): Details | undefined {
   const event = warningAbout(speakerOn(node, cluster)?.metadata.name ?? '', clues?.warnings)
   if (!isFrrDown(node, cluster) || !lacksFrrDaemon(event)) return undefined
   return {
@@ -176,7 +176,7 @@ function withoutDaemon(node: string, { cluster, clues }: Known): Details | undef
   }
 }
 
-function whyDown(node: string, reason: Reason, known: Known): Details {
+function whyDown(node: string, reason: Reason, known: ClusterEvidence): Details {
   const pod = speakerOn(node, known.cluster)
   if (reason.code === 'podNotReady' && pod !== undefined)
     return { reason: reason.code, fix: listPods(known.cluster), ...podTroubleOf(pod, known) }
@@ -188,7 +188,7 @@ function whyDown(node: string, reason: Reason, known: Known): Details {
 }
 
 /** Why one node, or every node, has no speaker: the Pod waits for the scheduler, or was never created. */
-function whyMissing(node: string | undefined, known: Known): Details {
+function whyMissing(node: string | undefined, known: ClusterEvidence): Details {
   const { cluster } = known
   const waiting = podsOf('speaker', cluster.pods).find(
     pod => !pod.spec?.nodeName && (node ?? nodeOf(pod)) === nodeOf(pod),
@@ -198,7 +198,7 @@ function whyMissing(node: string | undefined, known: Known): Details {
 }
 
 /** Nodes that should have a Pod of the speakers, and have none. */
-function lacking(known: Known): string[] {
+function lacking(known: ClusterEvidence): string[] {
   const { cluster } = known
   const { absent } = membersOf(cluster)
   const placed = new Set(podsOf('speaker', cluster.pods).map(({ spec }) => spec?.nodeName))
@@ -206,12 +206,12 @@ function lacking(known: Known): string[] {
   return expected.filter(node => !absent.has(node) && !placed.has(node))
 }
 
-function placementIn({ cluster, clues }: Known): Placement | undefined {
+function placementIn({ cluster, clues }: ClusterEvidence): Placement | undefined {
   const workload = workloadOf('speaker', clues)
   return typeof workload === 'object' ? workload.placement : placementOf(cluster)
 }
 
-function exclusionOf(name: string, known: Known): Details | undefined {
+function exclusionOf(name: string, known: ClusterEvidence): Details | undefined {
   const placement = placementIn(known)
   const node = known.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
   if (placement === undefined || node === undefined || speakerOn(name, known.cluster)) return undefined
