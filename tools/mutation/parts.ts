@@ -27,7 +27,32 @@ function tests(...patterns: string[]): string[] {
     .sort()
 }
 
-export const PARTS: readonly Part[] = [
+const LISTED: readonly Part[] = [
+  // In the score of a large part, weak tests of these four would not show.
+  {
+    name: 'forecast',
+    sources: sources('src/inspect/status/forecast/*.ts'),
+    tests: tests('src/inspect/status/forecast/*'),
+  },
+  {
+    name: 'git',
+    sources: sources('src/install/plan/git/*.ts'),
+    tests: tests('src/install/plan/git/*', 'test/contract/install/command', 'test/contract/deploy/deploy-switch'),
+  },
+  {
+    name: 'restores',
+    sources: sources(
+      'src/core/allocator/{restore,outdated,missing-pool}.ts',
+      'src/control/controller/services/{restore,grace-periods}.ts',
+      'src/control/shared/awaited-versions.ts',
+    ),
+    tests: tests('src/core/allocator/*', 'src/control/controller/services/*', 'src/control/shared/*'),
+  },
+  {
+    name: 'yielding',
+    sources: sources('src/control/speaker/layer2/yielding.ts'),
+    tests: tests('src/control/speaker/layer2/yielding*'),
+  },
   {
     name: 'core',
     sources: sources('src/core/**/*.ts'),
@@ -92,3 +117,9 @@ export const PARTS: readonly Part[] = [
     tests: tests('src/inspect/failover-test/**/*'),
   },
 ]
+
+/** A file belongs to the first part that lists it. */
+export const PARTS: readonly Part[] = LISTED.map(part => ({
+  ...part,
+  sources: part.sources.filter(file => LISTED.find(({ sources }) => sources.includes(file)) === part),
+}))
