@@ -40,9 +40,11 @@ function fill(buffer: Uint8Array, descriptor: number): number {
 export function textIn(bytes: Uint8Array, file: string): string {
   // YAML allows a single CR as line end, but the library does not.
   const text = legacyHookDecode(bytes).replace(/\r(?!\n)/g, '\n')
-  if (isUtf8(bytes) || getBOMEncoding(bytes)?.startsWith('utf-16')) return text
-  // kubectl refuses such a file too.
-  const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length
+  // kubectl refuses invalid bytes too. Zero bytes are valid, but come only from other encodings.
+  const isValid = isUtf8(bytes) || getBOMEncoding(bytes)?.startsWith('utf-16')
+  const wrong = text.indexOf(isValid ? '\0' : '\ufffd')
+  if (wrong < 0) return text
+  const line = text.slice(0, wrong).split('\n').length
   throw new UnreadableFile(`${nameOf(file)}:${line}: this is not UTF-8: save the file in that encoding, or unpack it`)
 }
 

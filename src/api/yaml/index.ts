@@ -136,7 +136,6 @@ function goTags(tags: Tags): Tags {
 }
 
 const CAUSES: readonly (readonly [RegExp, string])[] = [
-  [/\0/, 'this line has zero bytes, as UTF-16 without a byte order mark does: save the file in UTF-8'],
   [/^\s*(```|~~~)/, 'this line is a Markdown fence: remove it'],
   [/^(<{7}|={7}|>{7})/, 'unresolved git conflict: keep one side'],
   [/\{\{.*\}\}/, 'this is a template: render it first, for instance with helm template'],

@@ -114,7 +114,7 @@ for (const [name, text, commands, result] of samples)
 
 const causes: [what: string, change: (text: string) => string | Buffer, cause: RegExp][] = [
   ['Latin-1', text => Buffer.from(text, 'latin1'), /:(9|35): this is not UTF-8/],
-  ['UTF-16 without a byte order mark', text => utf16(text.replace('Büro Süd', 'a')), /save the file in UTF-8/],
+  ['UTF-16 without a byte order mark', text => utf16(text.replace('Büro Süd', 'a')), /:1: this is not UTF-8/],
   ['compression', text => gzipSync(text), /:1: this is not UTF-8: .* or unpack it/],
   ['a Markdown fence', text => `\`\`\`yaml\n${text}\`\`\`\n`, /Markdown fence/],
   ['a no-break space', text => text.replace(': ', ':\u00a0'), /no-break space/],
