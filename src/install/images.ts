@@ -1,5 +1,5 @@
 /** The images: where they come from, and the names under which the cluster gets them. */
-import type { Values } from './values.ts'
+import type { Setting, Values } from './values.ts'
 
 export const IMAGES = ['controller', 'speaker']
 export const ARCHITECTURES = ['amd64', 'arm64']
@@ -7,8 +7,6 @@ export const ARCHITECTURES = ['amd64', 'arm64']
 export const NO_REGISTRY = 'metallb.invalid'
 /** Stands for the tag of images that are not built yet. */
 export const UNKNOWN_TAG = 'TAG'
-/** Stands for a registry that the user has yet to choose. */
-export const UNKNOWN_REGISTRY = 'REGISTRY'
 export const PULL_SECRET = 'metallb-registry'
 
 const LOCAL_TAG = /-deploy\.[0-9a-f]+$/
@@ -17,7 +15,7 @@ const RELEASE_TAG = /^\d+\.\d+\.\d+(-[\w.-]+)?$/
 
 /**
  * `release` is the registry that a release's metallbctl knows, and `registry` one that the user has named. A build of a
- * clone has `none`, which is enough to print the lines for Git.
+ * clone has `none`, which is enough for a dry run.
  */
 export type ImageSource =
   { readonly kind: 'local' | 'none' } | { readonly kind: 'registry' | 'release'; readonly registry: string }
@@ -71,7 +69,6 @@ export function imageArgs(images: DeployedImages): string[] {
 }
 
 /** Helm replaces a list as a whole, so this repeats the user's Secrets. */
-export function pullSecretArgs({ imagePullSecrets }: Values): string[] {
-  const names = new Set(imagePullSecrets?.map(({ name }) => name)).add(PULL_SECRET)
-  return ['--set', [...names].map((name, index) => `imagePullSecrets[${index}].name=${name}`).join()]
+export function pullSecretSetting({ imagePullSecrets = [] }: Values): Setting {
+  return ['imagePullSecrets', [...imagePullSecrets.filter(({ name }) => name !== PULL_SECRET), { name: PULL_SECRET }]]
 }

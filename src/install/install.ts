@@ -10,7 +10,6 @@ import { isReady } from './objects.ts'
 import { type Change, describePlan, makePlan, type Plan } from './plan/index.ts'
 import { readCluster } from './read/index.ts'
 import type { Host, Request } from './request.ts'
-import { IMPORT_IMAGE } from './temporary-pods.ts'
 
 export const NOTHING_CHANGED = 'Nothing in the cluster was changed.'
 
@@ -29,23 +28,25 @@ async function run(host: Host, request: Request, made: string[]): Promise<void> 
   const { options, invocation } = request
   const plan = makePlan(await terminal.step('checking the cluster', () => readCluster(host, request)), request)
   if ('message' in plan) throw new Error(plan.message)
-  const { change, hasWork } = plan
+  const { change, git, hasWork } = plan
   terminal.print(describePlan(plan, request))
   requireNoError(plan.findings)
   // The way back comes first, because a run that is killed prints no last lines.
   if (change && hasWork) printUndo(terminal, change)
 
   if (options.isDryRun) {
+    if (git) terminal.print(`\n${git.linesWith(plan.delivery.images)}`)
     terminal.print('\nThis dry run has changed nothing.')
     return printList(terminal, 'The Helm command would be:', helmLines(request, plan, plan.delivery.images))
   }
   if (change && !hasWork) {
     await checkUnchanged(host, request, plan)
-    return printEndOfSwitch(terminal, request, plan, change)
+    return change.isPartOfSwitch ? printUndo(terminal, change) : undefined
   }
   terminal.print('')
-  if (!options.isConfirmed) await terminal.confirm(`Deploy to ${invocation.context}?`)
+  if (!options.isConfirmed) await terminal.confirm(git ? 'Go on?' : `Deploy to ${invocation.context}?`)
   const images = await deliverImages(host, request, plan, made)
+  if (git) return terminal.print(`\n${git.linesWith(images)}`)
   if (change === undefined) return printImages(terminal, plan, images)
   made.push(change.target)
   await changeCluster(host, request, plan, change, images)
@@ -64,7 +65,7 @@ async function changeCluster(host: Host, request: Request, plan: Plan, change: C
   const skipped = plan.nodes.filter(node => !isReady(node)).map(({ metadata }) => metadata.name)
   terminal.print(skipped.length > 0 ? `MetalLB is running, except on ${skipped.join(', ')}.` : 'MetalLB is running.')
   printNextSteps(terminal, request, plan, change)
-  printEndOfSwitch(terminal, request, plan, change)
+  if (change.isPartOfSwitch) printUndo(terminal, change)
 }
 
 function helmLines(request: Request, { change, place }: Plan, images: DeployedImages): string[] {
@@ -99,19 +100,6 @@ function printNextSteps(terminal: Terminal, request: Request, plan: Plan, { verb
     ])
   if (plan.delivery.importNodes.length > 0)
     terminal.print(`A node that is new or was skipped has no images. For it, run: ${lines.install(['--images-only'])}`)
-}
-
-/** The next run remembers the registry, but not how the images got there. */
-function printEndOfSwitch(terminal: Terminal, request: Request, { place }: Plan, change: Change): void {
-  if (change.isPartOfSwitch) printUndo(terminal, change)
-  if (change.highAvailabilityArgs.length === 0) return
-  const { isPlainHttp, importImage, skippedChecks } = request.options
-  const args = [...change.highAvailabilityArgs]
-  if (isPlainHttp) args.push('--plain-http')
-  if (importImage !== IMPORT_IMAGE) args.push('--import-image', importImage)
-  if (skippedChecks.length > 0) args.push('--skip-check', skippedChecks.join())
-  const line = linesFor(request, place).install(args)
-  printList(terminal, 'To turn on high availability, so that a dead node costs about a second:', [line])
 }
 
 function afterFailure(error: unknown, made: readonly string[]): string {

@@ -5,6 +5,8 @@ import { CHECKS, type Check } from './finding.ts'
 export interface Options {
   /** The user's values, as arguments for Helm. */
   readonly valueArgs: readonly string[]
+  /** The first of them, which name files. */
+  readonly fileArgs: readonly string[]
   /** Whether this command line has the addresses, and not only a file or the installed values. */
   readonly hasAddresses: boolean
   readonly wantsSwitch: boolean

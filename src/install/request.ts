@@ -52,6 +52,8 @@ export interface Host {
   readonly registries: Registries
   readonly terminal: Terminal
   readonly clock: Clock
+  /** Writes into the folder in which the user has started the command. */
+  writeFile(name: string, text: string): void
   /** SHA-256, by which the speakers elect a node. */
   hash(text: string): Uint8Array
 }

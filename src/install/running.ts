@@ -34,7 +34,10 @@ export function isComponent({ metadata: { labels = {} } }: KubeObject, component
   return isMetallb && COMPONENT_LABELS.some(label => labels[label] === component)
 }
 
-export const isFromChart = ({ main }: Running): boolean => main.metadata.labels?.['helm.sh/chart'] !== undefined
+/** Some tools remove the chart's label. The selectors of manifests have `component`, and those of a chart do not. */
+export function isFromChart({ main }: Running): boolean {
+  return main.metadata.labels?.['helm.sh/chart'] !== undefined || !main.spec.selector?.matchLabels?.component
+}
 
 /** Whether the Pods are those of our chart or manifests. Only our chart has the version of its programs. */
 export function hasOurPods({ main }: Running): boolean {

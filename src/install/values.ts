@@ -16,6 +16,7 @@ export interface Values {
     prioritize?: boolean | null
     ignoreExcludeLB?: boolean
     frr?: { enabled?: boolean }
+    memberlist?: { enabled?: boolean }
     flags?: Record<string, unknown>
     image?: { repository?: string; tag?: string }
   }
@@ -28,10 +29,12 @@ export interface Values {
 }
 
 /** A path such as `keepConnections.enabled`, and its value. */
-export type Setting = readonly [path: string, value: string | number | boolean]
+export type Setting = readonly [path: string, value: string | number | boolean | readonly object[]]
 
 export const setArgs = (settings: readonly Setting[]): string[] =>
-  settings.flatMap(([path, value]) => ['--set', `${path}=${value}`])
+  settings.flatMap(([path, value]) =>
+    Array.isArray(value) ? ['--set-json', `${path}=${JSON.stringify(value)}`] : ['--set', `${path}=${value}`],
+  )
 
 export function withSettings(values: Values, settings: readonly Setting[]): Values {
   return settings.reduce((all, [path, value]) => withValue(all, path, value), values)

@@ -1,15 +1,17 @@
 /** Pushes to one registry with skopeo, which uses the credentials of `docker login` or `skopeo login`. */
 import { hash } from 'node:crypto'
 import type { Registries } from '../../ports/index.ts'
+import type { BundledFiles } from './bundled-files.ts'
 import { exec, outputsOf, requireProgram } from './programs.ts'
 import { dockerConfigFor } from './pull-secret.ts'
+import { pushChart } from './push-chart.ts'
 
 const REFUSED = /denied|unauthorized|authentication required|forbidden/i
 
 /** A failure of skopeo is an answer too. */
 const tryRun = (argv: readonly string[]) => outputsOf(argv, { exitCodes: [0, 1, 2] })
 
-export function registries(isPlainHttp: boolean): Registries {
+export function registries(isPlainHttp: boolean, files: BundledFiles): Registries {
   return {
     async checkLogin(registry) {
       await requireProgram('skopeo')
@@ -18,6 +20,7 @@ export function registries(isPlainHttp: boolean): Registries {
       return { needsLogin: await target.needsLogin() }
     },
     dockerConfigFor: host => dockerConfigFor(host),
+    pushChart: (registry, version) => pushChart(files, { registry, version, isPlainHttp }),
   }
 }
 

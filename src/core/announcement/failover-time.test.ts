@@ -43,7 +43,8 @@ test('the winner says for which node it waits and why, and prepares the takeover
   assert.deepEqual([announces, standbyFor], [false, { owner: FIRST, waitsOutPause: true }])
   assert.equal(
     reasons()[0].message,
-    `node ${FIRST} keeps the address until it has been silent for 4 s: no node agent keeps connections on node ${FIRST}`,
+    `node ${FIRST} keeps the address until it has been silent for 4 s: ` +
+      `no node agent keeps connections on node ${FIRST}`,
   )
 })
 

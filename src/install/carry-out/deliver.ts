@@ -4,10 +4,9 @@ import { Cluster } from '../cluster.ts'
 import { type Finding, formatFinding, requireNoError, withSkipped } from '../finding.ts'
 import { type DeployedImages, hostOf, IMAGES, PULL_SECRET, referenceOf, referencesOf } from '../images.ts'
 import { architecturesOf } from '../objects.ts'
-import { checkPods, type Plan } from '../plan/index.ts'
+import { checkPods, MANIFEST_FILE, type Plan } from '../plan/index.ts'
 import { tryPods } from '../read/index.ts'
 import type { Host, Request } from '../request.ts'
-import { isComponent, isWorkload } from '../running.ts'
 import { pullTestPod } from '../temporary-pods.ts'
 import { importImages } from './import.ts'
 import { testPull } from './pull-test.ts'
@@ -15,7 +14,7 @@ import { removeTemporaryPods } from './temporary-pods.ts'
 
 /** Adds what it makes to `made`, for the message after a failure. */
 export async function deliverImages(host: Host, request: Request, plan: Plan, made: string[]): Promise<DeployedImages> {
-  const { delivery, change, pullTestNode } = plan
+  const { delivery, change, git, pullTest } = plan
   const { importImage, wantsPullSecret } = request.options
   const cluster = new Cluster(host.programs, plan.place)
   const { registry } = delivery.images
@@ -51,14 +50,20 @@ export async function deliverImages(host: Host, request: Request, plan: Plan, ma
     for (const name of IMAGES)
       await host.terminal.step(`pushing ${referenceOf(name, images)}`, () => host.images!.push(name, registry!, tag))
   }
-  const speakers = change?.objects.filter(isWorkload).find(workload => isComponent(workload, 'speaker'))
-  if (pullTestNode && speakers) {
-    const pod = pullTestPod(pullTestNode, referencesOf(images), speakers)
-    const findings = await host.terminal.step(`pulling the images on ${pullTestNode}`, () =>
+  if (git?.pushesChart) {
+    made.push(`the chart ${tag} in ${registry}/charts`)
+    await host.terminal.step(`pushing ${registry}/charts/metallb:${tag}`, () =>
+      host.registries.pushChart(registry!, tag),
+    )
+  }
+  if (pullTest) {
+    const pod = pullTestPod(pullTest.node, referencesOf(images), pullTest.speakers)
+    const findings = await host.terminal.step(`pulling the images on ${pullTest.node}`, () =>
       testPull(host, cluster, pod),
     )
     report(host, request, plan, findings)
   }
+  if (git?.fileWith) host.writeFile(MANIFEST_FILE, git.fileWith(images))
   return images
 }
 

@@ -82,6 +82,12 @@ async function ctrIn(cluster: Target, pod: string, command: readonly string[], s
           `and --registry needs none.\n${events}`,
       )
     })
+  const explain = (error: Error) => {
+    if (!/^chroot: .*No such file/m.test(error.message)) throw error
+    throw new Error('the node has no ctr that could import images: add --registry', { cause: error })
+  }
   return (args, input) =>
-    cluster.kubectl(['exec', `--stdin=${input !== undefined}`, pod, '--', ...command, ...args], { input, stop })
+    cluster
+      .kubectl(['exec', `--stdin=${input !== undefined}`, pod, '--', ...command, ...args], { input, stop })
+      .catch(explain)
 }

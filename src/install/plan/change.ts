@@ -21,8 +21,6 @@ export interface Change {
   readonly findings: readonly Finding[]
   /** The commands that undo this run, or the whole switch. */
   readonly undo: readonly string[]
-  /** The arguments of the run that turns high availability on. Empty unless this is a switch without it. */
-  readonly highAvailabilityArgs: readonly string[]
   /** It takes the images, because a build may still give them their tag. */
   actionWith(images: DeployedImages): HelmAction | KubectlAction
 }

@@ -1,17 +1,9 @@
 /** Which images the Pods get, and how these reach the nodes. */
 import { type Finding, warning } from '../finding.ts'
-import {
-  areSameImages,
-  type DeployedImages,
-  hasLocalTag,
-  hostOf,
-  referencesOf,
-  UNKNOWN_REGISTRY,
-  UNKNOWN_TAG,
-} from '../images.ts'
-import { belongsTo, containersOf, isReady, type Node, type Pod } from '../objects.ts'
+import { areSameImages, type DeployedImages, hasLocalTag, hostOf, referencesOf, UNKNOWN_TAG } from '../images.ts'
+import { belongsTo, containersOf, isReady, type Node, type Pod, type Workload } from '../objects.ts'
 import type { Request } from '../request.ts'
-import { isWorkload } from '../running.ts'
+import { isComponent, isWorkload } from '../running.ts'
 import type { Observation, Situation } from './observation.ts'
 
 export interface Delivery {
@@ -25,18 +17,10 @@ export interface Delivery {
   readonly importNodes: readonly Node[]
 }
 
-/** Those of this version in a registry, from which a tool can take the chart too. */
-export function publishedImages({ running }: Situation, { source, options, product }: Request): Delivery {
-  const registry = 'registry' in source ? source.registry : (options.registry ?? UNKNOWN_REGISTRY)
-  const images = { registry, tag: product.version }
-  return { method: 'pull', images, installed: running?.images, needsBuild: false, importNodes: [] }
-}
-
 export function chooseImages(situation: Situation, request: Request): Delivery {
   const { source, options, product } = request
   const { release, running, state, localTag } = situation
   const installed = release?.images ?? running?.images
-  if (source.kind === 'none') return publishedImages(situation, request)
   if ('registry' in source) {
     // A change of the values does not move an installation away from the user's mirror.
     const keepsInstalled = source.kind === 'release' && installed?.tag === product.version && installed.registry
@@ -64,13 +48,9 @@ function hasImages({ metadata, status }: Node, pods: readonly Pod[], references:
   return states.some(state => state?.running) || references.every(reference => listed.includes(reference))
 }
 
-export function* checkRegistry(
-  { situation, trial }: Observation,
-  delivery: Delivery,
-  { options }: Request,
-): Iterable<Finding> {
+export function* checkRegistry({ trial }: Observation, delivery: Delivery, { options }: Request): Iterable<Finding> {
   const { registry } = delivery.images
-  if (registry === undefined || situation.manager) return
+  if (registry === undefined) return
   const workloads = trial.objects.filter(isWorkload)
   const lacksSecret =
     workloads.length > 0 && workloads.every(({ spec }) => !spec.template.spec.imagePullSecrets?.length)
@@ -84,10 +64,20 @@ export function* checkRegistry(
     yield warning(`${registry} wants a login: add --pull-secret, unless the nodes have their own`)
 }
 
+export interface PullTest {
+  readonly node: string
+  /** The temporary Pod gets their pull secrets and tolerations. */
+  readonly speakers: Workload
+}
+
 /** A dry run cannot show whether a registry has the images, and a speaker is stopped before its successor pulls. */
-export function pullTestNodeFor({ running, state }: Situation, { images, installed }: Delivery): string | undefined {
+export function pullTestFor({ situation, trial }: Observation, { images, installed }: Delivery): PullTest | undefined {
+  const { running, state } = situation
   const areInstalled = installed !== undefined && areSameImages(installed, images)
   if (running === undefined || images.registry === undefined || areInstalled) return undefined
   const ready = new Set(state.nodes.filter(isReady).map(({ metadata }) => metadata.name))
-  return state.pods.find(pod => belongsTo(pod, running.main) && ready.has(pod.spec?.nodeName ?? ''))?.spec?.nodeName
+  const node = state.pods.find(pod => belongsTo(pod, running.main) && ready.has(pod.spec?.nodeName ?? ''))?.spec
+    ?.nodeName
+  const speakers = trial.objects.filter(isWorkload).find(workload => isComponent(workload, 'speaker')) ?? running.main
+  return node === undefined ? undefined : { node, speakers }
 }

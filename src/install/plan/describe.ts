@@ -9,6 +9,7 @@ import { isWorkload } from '../running.ts'
 import type { Change } from './change.ts'
 import type { Difference } from './difference/difference.ts'
 import { newClusterWrites, newPodPrivileges, writtenResources } from './difference/privileges.ts'
+import { MANIFEST_FILE } from './git/kustomization.ts'
 import type { Plan } from './plan.ts'
 
 /** A plan with an error shows only its findings. */
@@ -30,8 +31,8 @@ function shownFindings({ findings, change }: Plan, { options, product }: Request
   return isRoutine && !options.isVerbose ? findings.filter(({ severity }) => severity !== 'note') : findings
 }
 
-function headlineOf({ change, place, hasWork, findings }: Plan, { product: { version } }: Request): string {
-  if (change === undefined) return 'This will:'
+function headlineOf({ change, git, place, hasWork, findings }: Plan, { product: { version } }: Request): string {
+  if (change === undefined) return git ? `${git.headline}\nThis will:` : 'This will:'
   const target = `${change.target} in ${place.namespace}`
   const former = change.difference.former?.version
   if (!hasWork) return `Nothing to do for ${target}: version ${version} runs, with the wanted values and images.`
@@ -53,6 +54,7 @@ function stepsOf(plan: Plan, { options }: Request): string[] {
   if (options.wantsPullSecret) steps.push(`store your login for the registry in the Secret ${PULL_SECRET}`)
   for (const name of plan.formerWebhooks)
     steps.push(`delete the former release's ValidatingWebhookConfiguration ${name}, which would refuse every pool`)
+  if (plan.git) steps.push('print the change for you to commit')
   if (change === undefined) return steps
 
   steps.push(...describeObjects(change, change.difference), ...change.edits)
@@ -62,14 +64,16 @@ function stepsOf(plan: Plan, { options }: Request): string[] {
   return steps
 }
 
-function describeImages({ delivery, pullTestNode, change }: Plan, importImage: string): string[] {
+function describeImages({ delivery, pullTest, change, git }: Plan, importImage: string): string[] {
   const { method, images, importNodes } = delivery
   const former = change?.difference.former?.images
   const steps: string[] = []
   if (former && !areSameImages(former, images)) steps.push(`images: ${nameOf(former)} -> ${nameOf(images)}`)
   if (former === undefined && method === 'pull') steps.push(`use the images ${nameOf(images)}`)
   if (method === 'push') steps.push(`push the images to ${images.registry}`)
-  if (pullTestNode) steps.push(`see that ${pullTestNode} can pull the images, by a temporary Pod without privileges`)
+  if (git?.pushesChart) steps.push(`push the chart to ${images.registry}/charts`)
+  if (git?.fileWith) steps.push(`write ${MANIFEST_FILE} in this folder`)
+  if (pullTest) steps.push(`see that ${pullTest.node} can pull the images, by a temporary Pod without privileges`)
   if (importNodes.length > 0)
     steps.push(
       `import the images into ${importNodes.map(({ metadata }) => metadata.name).join(', ')}\n` +

@@ -3,7 +3,7 @@ import { formatEdit, warningsOf } from '../../control/configure/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { type CommandLines, linesFor } from '../command-lines.ts'
 import { type Finding, warning } from '../finding.ts'
-import { imageArgs, pullSecretArgs } from '../images.ts'
+import { imageArgs, pullSecretSetting } from '../images.ts'
 import { kubectlNameOf } from '../objects.ts'
 import type { Request } from '../request.ts'
 import type { Place } from '../running.ts'
@@ -20,9 +20,9 @@ import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { entriesOf, previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
-import { checkEdits } from './difference/objects.ts'
+import { checkAddedPlacement, checkEdits } from './difference/objects.ts'
 import type { Installed, Observation, Situation } from './observation.ts'
-import { type Availability, availabilityOf, isPartOfSwitch, needsSwitch, type Refusal } from './switch.ts'
+import { defaultsOfSwitch, isPartOfSwitch, needsSwitch, noticesOf, type Refusal } from './switch.ts'
 
 export interface HelmProposal {
   readonly way: 'helm'
@@ -32,7 +32,6 @@ export interface HelmProposal {
   /** Those and the user's, but not those of the images. */
   readonly valueArgs: readonly string[]
   readonly values: Values
-  readonly availability: Availability
   readonly fit: Fit
 }
 
@@ -45,11 +44,10 @@ export function proposeHelm(situation: Situation, request: Request): HelmProposa
   const isSwitch = installed !== undefined && installed.images === undefined
   if (isSwitch && !request.options.wantsSwitch) return needsSwitch(targetOf(situation), linesFor(request, place))
 
-  // A release that runs gets no node agent and no other BGP mode unless the user asks for it.
-  const defaults =
-    running && installed?.droppedRevision === undefined
-      ? { highAvailability: false, bgpMode: running.bgpMode }
-      : NEW_RELEASE
+  let defaults = NEW_RELEASE
+  // A release of ours gets no node agent and no other BGP mode unless the user asks for it.
+  if (running && installed?.droppedRevision === undefined)
+    defaults = isSwitch ? defaultsOfSwitch(situation) : { highAvailability: false, bgpMode: running.bgpMode }
   const ownVerb = installed ? 'upgrade' : 'install'
   return proposeValues(situation, request, { verb: isSwitch ? 'take over' : ownVerb, defaults })
 }
@@ -63,22 +61,17 @@ export function proposeValues(
   const { state, installedValues, values: given } = situation
   const { options } = request
   const values = { highAvailability: defaults?.highAvailability, ...given }
-  const availability = availabilityOf(values, verb === 'take over' || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, values, installedValues)
   const beforeTyped = defaults ? defaultSettings(given, defaults) : []
   const afterTyped = [...noLayer2Settings(values), ...turnOffSettings(fit)]
-  const valueArgs = [
-    ...setArgs(beforeTyped),
-    ...options.valueArgs,
-    ...setArgs(afterTyped),
-    ...(options.wantsPullSecret ? pullSecretArgs(values) : []),
-  ]
-  return { way: 'helm', verb, settings: [...beforeTyped, ...afterTyped], valueArgs, values, availability, fit }
+  if (options.wantsPullSecret) afterTyped.push(pullSecretSetting(values))
+  const valueArgs = [...setArgs(beforeTyped), ...options.valueArgs, ...setArgs(afterTyped)]
+  return { way: 'helm', verb, settings: [...beforeTyped, ...afterTyped], valueArgs, values, fit }
 }
 
 export function helmChange({ situation, trial }: Observation, request: Request, proposal: HelmProposal): Change {
   const { state, place, release: installed } = situation
-  const { verb, settings, valueArgs, values, availability, fit } = proposal
+  const { verb, settings, valueArgs, values, fit } = proposal
   const { product } = request
   const { hasAddresses } = request.options
   const { objects } = trial
@@ -104,13 +97,13 @@ export function helmChange({ situation, trial }: Observation, request: Request, 
       ...checkRelease(situation, lines),
       ...trial.ignoredValues.map(warning),
       ...checkEdits(trial),
+      ...checkAddedPlacement(trial),
       ...warningsOf(decision).map(warning),
-      ...availability.findings,
+      ...noticesOf(situation, values, verb),
     ],
     undo: installed
       ? [lines.of('helm', rollbackArgs(place, installed, isSwitch))]
       : removalLines(situation, objects, lines),
-    highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'helm',
       argsFor: chart => [

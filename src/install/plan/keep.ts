@@ -26,16 +26,24 @@ const PLACEMENT = [
   'topologySpreadConstraints',
   'priorityClassName',
   'runtimeClassName',
+  'nodeName',
+  'schedulerName',
+  'schedulingGates',
   'imagePullSecrets',
 ]
 const PROBES = ['livenessProbe', 'readinessProbe', 'startupProbe'] as const
 const PROBE_TIMES = ['initialDelaySeconds', 'periodSeconds', 'timeoutSeconds', 'failureThreshold']
 
-export function keepPlacement({ kind, spec }: Workload, { spec: live }: Workload): void {
+/** The fields that decide where and whether the Pods run. The API server adds the default scheduler by itself. */
+export function placementOf({ spec }: Workload): object {
+  const fields = Object.entries(spec.template.spec).filter(([field]) => PLACEMENT.includes(field))
+  return Object.fromEntries(fields.filter(([, value]) => value !== 'default-scheduler'))
+}
+
+export function keepPlacement({ kind, spec }: Workload, live: Workload): void {
   // Upstream's DaemonSets have both, so their absence is the user's setting too.
   if (kind === 'DaemonSet') Object.assign(spec.template.spec, { tolerations: undefined, nodeSelector: undefined })
-  const fields = Object.entries(live.template.spec).filter(([field]) => PLACEMENT.includes(field))
-  Object.assign(spec.template.spec, Object.fromEntries(fields))
+  Object.assign(spec.template.spec, placementOf(live))
 }
 
 export function keepSettings({ spec }: Workload, { spec: live }: Workload): void {

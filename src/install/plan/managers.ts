@@ -3,7 +3,8 @@ import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { type Finding, failure } from '../finding.ts'
 import { ofType } from '../objects.ts'
 import type { Product } from '../request.ts'
-import type { Running } from '../running.ts'
+import { isFromChart, type Running } from '../running.ts'
+import type { Values } from '../values.ts'
 import { obstacleIn } from './manifests.ts'
 import type { Installed, Manager, Situation, Tool } from './observation.ts'
 
@@ -29,9 +30,12 @@ const MARKS: readonly { name: string; tool?: Tool; pattern: RegExp }[] = [
   { name: 'Talos', tool: 'Talos', pattern: /^talos(-bootstrap-manifests-inventory)?$/ },
 ]
 
-interface ArgoSource {
+export interface ArgoSource {
   chart?: string
-  helm?: { values?: string; valuesObject?: object }
+  path?: string
+  repoURL?: string
+  targetRevision?: string
+  helm?: { values?: string; valuesObject?: Values; valueFiles?: string[]; parameters?: object[] }
 }
 
 export interface ArgoApplication extends KubeObject {
@@ -47,6 +51,20 @@ export const argoApplications: ResourceType<ArgoApplication> = {
   namespaced: true,
 }
 
+export interface FluxRelease extends KubeObject {
+  spec?: { chart?: object; chartRef?: { name: string } }
+}
+
+export const fluxReleases: ResourceType<FluxRelease> = {
+  group: 'helm.toolkit.fluxcd.io',
+  version: 'v2',
+  kind: 'HelmRelease',
+  plural: 'helmreleases',
+  namespaced: true,
+}
+
+export type K3sChart = KubeObject & { spec?: { failurePolicy?: string } }
+
 const k3sCharts: ResourceType = {
   group: 'helm.cattle.io',
   version: 'v1',
@@ -55,8 +73,8 @@ const k3sCharts: ResourceType = {
   namespaced: true,
 }
 
-interface K0sChart extends KubeObject {
-  spec?: { releaseName?: string; namespace?: string }
+export interface K0sChart extends KubeObject {
+  spec?: { releaseName?: string; namespace?: string; chartName?: string; version?: string; timeout?: string }
   status?: { releaseName?: string }
 }
 
@@ -83,6 +101,7 @@ export function managerOf(running: Running, others: readonly KubeObject[]): Mana
   ]
   const known = MARKS.find(({ pattern }) => marks.some(mark => pattern.test(mark)))
   if (known?.tool === 'Argo CD') return managedBy(known.name, known.tool, applicationOf(running, others))
+  if (known?.tool === 'Flux') return managedBy(known.name, known.tool, fluxReleaseOf(running, others))
   if (known) return managedBy(known.name, known.tool)
   // kpt and Config Sync keep such inventories too.
   if (inventory) return managedBy(`the owner of the inventory ${inventory}`)
@@ -107,6 +126,13 @@ function applicationOf({ main }: Running, others: readonly KubeObject[]): KubeOb
   )
 }
 
+function fluxReleaseOf({ main }: Running, others: readonly KubeObject[]): KubeObject | undefined {
+  const labelOf = (name: string) => main.metadata.labels?.[`helm.toolkit.fluxcd.io/${name}`]
+  return ofType(fluxReleases, others).find(
+    ({ metadata }) => metadata.name === labelOf('name') && metadata.namespace === labelOf('namespace'),
+  )
+}
+
 function managerOfRelease({ release, namespace }: Running, charts: readonly KubeObject[]): Manager | undefined {
   if (release === undefined) return undefined
   const helmChart = ofType(k3sCharts, charts).find(({ metadata }) => metadata.name === release)
@@ -115,7 +141,7 @@ function managerOfRelease({ release, namespace }: Running, charts: readonly Kube
     ({ metadata, spec, status }) =>
       spec?.namespace === namespace && (status?.releaseName || spec.releaseName || metadata.name) === release,
   )
-  return chart && managedBy(`k0s (Chart ${chart.metadata.name})`, 'k0s')
+  return chart && managedBy(`k0s (Chart ${chart.metadata.name})`, 'k0s', chart)
 }
 
 /** Why this command may not change the installation. That is also so if the user's own files are its source. */
@@ -129,6 +155,7 @@ export function whyLeftAlone(
     return { reason: marked?.reason ?? `MetalLB is a part of another chart in ${target}`, tool: 'parent chart' }
   if (marked) return marked
   if (running.release !== undefined) return release ? undefined : { reason: `Helm does not find ${target}` }
+  if (isFromChart(running)) return { reason: 'MetalLB was rendered from a chart, without a Helm release' }
   const obstacle = obstacleIn(product, running)
   return obstacle ? { reason: `MetalLB was installed from manifests of your own (${obstacle})` } : undefined
 }

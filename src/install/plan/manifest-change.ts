@@ -15,19 +15,13 @@ import type { Change, Verb } from './change.ts'
 import { checkCluster } from './checks.ts'
 import { previewConfiguration } from './configuration.ts'
 import { type Fit, fitToDataPlane, turnOffSettings } from './data-plane.ts'
+import { checkAgentPlacement } from './difference/objects.ts'
 import type { ValueVersions } from './difference/values.ts'
 import { isOwn, manifestsFor, outdatedObjects } from './manifests.ts'
 import type { ClusterState, Observation, Situation } from './observation.ts'
 import { shortagesOf } from './room.ts'
 import { lostSettings, restoredVariables } from './settings.ts'
-import {
-  type Availability,
-  availabilityOf,
-  DETECTION_FLAG,
-  isPartOfSwitch,
-  needsSwitch,
-  type Refusal,
-} from './switch.ts'
+import { DETECTION_FLAG, defaultsOfSwitch, isPartOfSwitch, needsSwitch, noticesOf, type Refusal } from './switch.ts'
 import { undoSwitch, undoUpgrade } from './undo-manifests.ts'
 
 export interface ManifestProposal {
@@ -39,7 +33,6 @@ export interface ManifestProposal {
   readonly values: Values
   /** Those that the manifests are made with. */
   readonly appliedValues: Values
-  readonly availability: Availability
   readonly fit: Fit
   readonly findings: readonly Finding[]
 }
@@ -67,14 +60,15 @@ export function proposeObjects(
   images: DeployedImages,
   isSwitch: boolean,
 ): ManifestProposal | Refusal {
-  const { state, installedValues, values: given } = situation
+  const { state, installedValues } = situation
+  const { highAvailability } = defaultsOfSwitch(situation)
+  const given = isSwitch ? { highAvailability, ...situation.values } : situation.values
   const { product, options } = request
   const running = situation.running!
   const [unsupported] = unsupportedPaths(given)
   if (unsupported) return refuseValue(unsupported)
 
   const effective = withSettingsOfPods(given, running)
-  const availability = availabilityOf(effective, isSwitch || isPartOfSwitch(situation, request))
   const fit = fitToDataPlane(state, effective, installedValues)
   const values = withSettings(given, turnOffSettings(fit))
   const additions = {
@@ -92,7 +86,6 @@ export function proposeObjects(
     outdated: outdatedObjects(product, installedValues, values),
     values: effective,
     appliedValues: values,
-    availability,
     fit,
     findings,
   }
@@ -117,7 +110,7 @@ function choosePriorities(state: ClusterState, objects: readonly KubeObject[]) {
 
 export function manifestChange(observation: Observation, request: Request, proposal: ManifestProposal): Change {
   const { situation, trial } = observation
-  const { verb, values, outdated, availability, fit } = proposal
+  const { verb, values, outdated, fit } = proposal
   const { objects } = trial
   const isSwitch = verb === 'take over'
   const decision = previewConfiguration(situation, request.product, objects, { consent: values.acceptLoss })
@@ -140,12 +133,12 @@ export function manifestChange(observation: Observation, request: Request, propo
       ...proposal.findings,
       ...lostSettings(observation, isSwitch),
       ...restoredVariables(observation),
+      ...checkAgentPlacement(situation.running!),
       ...fit.findings,
       ...warningsOf(decision).map(warning),
-      ...availability.findings,
+      ...noticesOf(situation, values, verb),
     ],
     undo: isPartOfSwitch(situation, request) ? undoSwitch(observation, request) : undoUpgrade(observation, request),
-    highAvailabilityArgs: availability.laterArgs,
     actionWith: images => ({
       program: 'kubectl',
       deletions: outdated.map(kubectlNameOf),

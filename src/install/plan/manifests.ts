@@ -34,7 +34,7 @@ const OWNER = { label: 'app.kubernetes.io/managed-by', value: 'metallb-deploy' }
 /** On the speakers' DaemonSet: the values of high availability, as JSON. Flags are kept without a record. */
 const VALUES_ANNOTATION = 'deploy.metallb.io/values'
 /** Users edit its list of interfaces, so it is not replaced. */
-export const EXCLUDED_INTERFACES = 'metallb-excludel2'
+const EXCLUDED_INTERFACES = 'metallb-excludel2'
 
 export const isOwn = ({ main }: Running): boolean => main.metadata.labels?.[OWNER.label] === OWNER.value
 
@@ -83,7 +83,8 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
     if (!isOurProgram(name)) continue
     if (live) keepProgramSettings(ours, live, isSwitch)
     ours.spec.template = withClassAndRequest(ours.spec.template, name, ownSettingsOf(live, running), cpu)
-    addTo(ours, additions)
+    ours.metadata.labels = { ...ours.metadata.labels, [OWNER.label]: OWNER.value }
+    setImages(ours, additions.images, additions.pullSecret)
     const container = ours.spec.template.spec.containers.find(one => one.name === name)!
     container.args = withExtraFlags(container.args!, formerExtras.args[name], extras.args[name])
     if (name === 'speaker' || name === 'controller') container.args = withFlags(container.args, values[name]?.flags)
@@ -101,24 +102,13 @@ export function outdatedObjects(product: Product, formerValues: Values, values: 
   return extrasFor(product, formerValues).objects.filter(object => !wanted.some(one => isSameObject(object, one)))
 }
 
-/** Removes the label and the annotation by which this command knows its own installation. */
-export function withoutOwnerMarks(objects: readonly KubeObject[]): KubeObject[] {
-  return objects.map(object => {
-    if (object.metadata.labels?.[OWNER.label] !== OWNER.value) return object
-    const { [OWNER.label]: _owner, ...labels } = object.metadata.labels
-    const { [VALUES_ANNOTATION]: _values, ...others } = object.metadata.annotations ?? {}
-    const annotations = Object.keys(others).length > 0 ? others : undefined
-    return { ...object, metadata: { ...object.metadata, labels, annotations } }
-  })
-}
-
 function storeValues({ metadata }: Workload, { highAvailability, keepConnections, avoidDeadNodes }: Values): void {
   const text = JSON.stringify({ highAvailability, keepConnections, avoidDeadNodes })
   metadata.annotations = { ...metadata.annotations, [VALUES_ANNOTATION]: text }
 }
 
 /** The others are those of frr-k8s. */
-const isOurProgram = (name: string) => IMAGES.includes(name) || name === AGENT
+export const isOurProgram = (name: string): boolean => IMAGES.includes(name) || name === AGENT
 
 function counterpartOf(ours: Workload, { workloads }: Running): Workload | undefined {
   return workloads.find(live => isSameObject(live, ours))
@@ -159,14 +149,13 @@ function withExtraFlags(args: readonly string[], former: readonly string[] = [],
 }
 
 /** `flags` are the values `speaker.flags` or `controller.flags`, in which null removes a flag. */
-function withFlags(args: readonly string[], flags: Readonly<Record<string, unknown>> = {}): string[] {
+export function withFlags(args: readonly string[], flags: Readonly<Record<string, unknown>> = {}): string[] {
   const kept = args.filter(arg => !Object.hasOwn(flags, flagNameOf(arg).replace(/^--?/, '')))
   const given = Object.entries(flags).flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))
   return [...kept, ...given]
 }
 
-function addTo({ metadata, spec }: Workload, { images, pullSecret }: Additions): void {
-  metadata.labels = { ...metadata.labels, [OWNER.label]: OWNER.value }
+export function setImages({ spec }: Workload, images: DeployedImages, pullSecret: string | undefined): void {
   const pod = spec.template.spec
   if (pullSecret) pod.imagePullSecrets = uniqueByName([...(pod.imagePullSecrets ?? []), { name: pullSecret }])
   const imagePullPolicy = pullPolicyOf(images)

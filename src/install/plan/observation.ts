@@ -20,8 +20,8 @@ export interface ClusterState {
   /** Absent unless it is in the ConfigMap where kubeadm keeps it. */
   readonly kubeProxy?: { mode?: string; ipvs?: { strictARP?: boolean } }
   /**
-   * A CNI's settings, Applications, the charts of k3s and k0s, and in MetalLB's namespace the quotas,
-   * limit ranges, revisions and the excluded interfaces.
+   * A CNI's settings, the objects by which tools install a chart, and in MetalLB's namespace the quotas, limit ranges
+   * and revisions.
    */
   readonly others: readonly KubeObject[]
   /** Absent unless the speakers use frr-k8s, and the user may list them. */
@@ -38,7 +38,9 @@ export interface Situation {
   readonly manager: Manager | undefined
   /** Those of Helm's release or of the last run. For a tool that keeps them in Git: what the Pods show of them. */
   readonly installedValues: Values
-  /** Those of the command line. */
+  /** Whether these are all of the user's own values, from the release or from the files of the command line. */
+  readonly knowsValues: boolean
+  /** The others of the command line. */
   readonly typedValues: Values
   /** The installed values, and over them those of the command line. */
   readonly values: Values
@@ -58,7 +60,7 @@ export interface Manager {
   /** Such as `Flux manages MetalLB`. */
   readonly reason: string
   readonly tool?: Tool
-  /** Its Application or HelmChart. */
+  /** Its Application, HelmRelease, HelmChart or Chart. */
   readonly object?: KubeObject
 }
 
@@ -83,9 +85,6 @@ export interface Installed {
   /** Our chart would then ignore the values, and Helm would delete the parent's other objects. */
   readonly isSubchart: boolean
 }
-
-/** Whether `installedValues` are the user's own. A parent chart may have them in a file that Helm does not show. */
-export const hasValuesOfRelease = ({ release }: Pick<Situation, 'release'>): boolean => release?.isSubchart === false
 
 /** What Helm, the API server and the registry say to a proposal. Nothing was stored. */
 export interface Trial {

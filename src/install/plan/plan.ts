@@ -9,11 +9,11 @@ import { checkPods } from './admission.ts'
 import type { Change } from './change.ts'
 import { checkCpuLimits, checkNodes, checkRollout, checkStatus } from './checks.ts'
 import { storedLosses } from './configuration.ts'
-import { checkRegistry, type Delivery, pullTestNodeFor } from './delivery.ts'
+import { checkRegistry, type Delivery, type PullTest, pullTestFor } from './delivery.ts'
 import { type Difference, differenceOf, isEmpty } from './difference/difference.ts'
 import { checkDowngrade, runningVersion } from './difference/version.ts'
 import type { GitProposal } from './git/proposal.ts'
-import { textForGit } from './git/text.ts'
+import { type GitChange, gitChange, textWithoutRegistry } from './git/text.ts'
 import { type HelmProposal, helmChange } from './helm-change.ts'
 import { checkHostPorts } from './host-ports.ts'
 import { checkManager } from './managers.ts'
@@ -29,13 +29,15 @@ export interface Plan {
   readonly findings: readonly Finding[]
   readonly delivery: Delivery
   readonly needsNamespace: boolean
-  /** The node that shows that the images can be pulled, before any Pod that works is replaced. */
-  readonly pullTestNode: string | undefined
+  /** It shows that the images can be pulled, before any Pod that works is replaced. */
+  readonly pullTest: PullTest | undefined
   /** The webhook configurations of a former release, which are deleted. */
   readonly formerWebhooks: readonly string[]
   /** The names of the temporary Pods that an earlier run has left. */
   readonly leftPods: readonly string[]
-  /** Undefined with --images-only. */
+  /** What the user commits, if a tool manages the installation. */
+  readonly git?: GitChange
+  /** Undefined in that case, and with --images-only. */
   readonly change: (Change & { readonly difference: Difference }) | undefined
   /** False if values, images and objects are as wanted. */
   readonly hasWork: boolean
@@ -48,13 +50,8 @@ export function makePlan(observation: Observation, request: Request): Plan | Ref
   switch (proposal.way) {
     case 'refusal':
       return { way: 'refusal', message: proposal.message }
-    case 'left alone': {
-      const findings = findingsForGit(observation, request, proposal)
-      return {
-        way: 'refusal',
-        message: textForGit(observation, request, { ...proposal, images: delivery.images }, findings),
-      }
-    }
+    case 'left alone':
+      return planForGit(observation, request, proposal)
     case 'images only':
       return planOf(observation, request, delivery, undefined)
     default:
@@ -79,6 +76,16 @@ function planOfChange(
       return { way: 'refusal', message: error.message }
     throw error
   }
+}
+
+function planForGit(observation: Observation, request: Request, proposal: GitProposal & { delivery: Delivery }) {
+  const { delivery } = proposal
+  const findings = withSkipped(request.options.skippedChecks, findingsForGit(observation, request, proposal))
+  if (delivery.images.registry === undefined)
+    return { way: 'refusal', message: textWithoutRegistry(observation, request, findings) } as const
+  const git = gitChange(observation, request, proposal)
+  const plan = planOf(observation, request, delivery, undefined)
+  return { ...plan, findings, git, pullTest: pullTestFor(observation, delivery) }
 }
 
 /** Those of the plan that this command would have, if it could make the change itself. */
@@ -120,7 +127,7 @@ function planOf(observation: Observation, request: Request, delivery: Delivery, 
     findings: withSkipped(skippedChecks, findingsOf(observation, request, { delivery, needsNamespace }, change)),
     delivery,
     needsNamespace,
-    pullTestNode: change && pullTestNodeFor(situation, delivery),
+    pullTest: change && pullTestFor(observation, delivery),
     formerWebhooks,
     leftPods,
     change: compared,

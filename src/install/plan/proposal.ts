@@ -1,7 +1,6 @@
 /** What this run would do. The API server is asked about it, and the plan then judges the answers. */
-import { NO_IMAGES } from '../images.ts'
 import type { Request } from '../request.ts'
-import { chooseImages, type Delivery, publishedImages } from './delivery.ts'
+import { chooseImages, type Delivery } from './delivery.ts'
 import { type GitProposal, proposeForGit } from './git/proposal.ts'
 import { type HelmProposal, proposeHelm } from './helm-change.ts'
 import { type ManifestProposal, proposeManifests } from './manifest-change.ts'
@@ -17,20 +16,16 @@ export type Proposal = { readonly delivery: Delivery } & (
 )
 
 export function propose(situation: Situation, request: Request): Proposal {
-  if (situation.manager) {
-    const delivery = publishedImages(situation, request)
-    return { delivery, ...proposeForGit(situation, request, situation.manager, delivery.images) }
-  }
   const delivery = chooseImages(situation, request)
   return { delivery, ...chooseWay(situation, request, delivery) }
 }
 
 function chooseWay(situation: Situation, request: Request, delivery: Delivery) {
   const { running } = situation
-  const { options, source } = request
-  if (source.kind === 'none') return { way: 'refusal', message: NO_IMAGES } as const
+  const { options } = request
   if (options.wantsPullSecret && delivery.images.registry === undefined)
     return { way: 'refusal', message: '--pull-secret needs --registry' } as const
+  if (situation.manager) return proposeForGit(situation, request, delivery.images)
   if (options.isImagesOnly) return { way: 'images only' } as const
   if (running === undefined && options.wantsSwitch)
     return { way: 'refusal', message: '--switch finds no MetalLB in this cluster' } as const

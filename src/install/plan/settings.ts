@@ -60,8 +60,6 @@ export function isUpstreamValue(workload: KubeObject, path: string, value: unkno
 
 export function lostSettings({ situation, trial }: Observation, isSwitch: boolean): Finding[] {
   const { live, objects: result } = trial
-  // A tool applies the user's patches too, which this command cannot see.
-  const condition = situation.manager ? ', unless your own patches set them' : ''
   const expected = isSwitch ? [...DECIDED_HERE, ...UPSTREAM_VALUES] : DECIDED_HERE
   return live.filter(hasSettings).flatMap(before => {
     const after = result.find(object => isSameObject(object, before))
@@ -70,10 +68,21 @@ export function lostSettings({ situation, trial }: Observation, isSwitch: boolea
     const lost = settingsOf(before)
       .filter(setting => !remaining.has(textOf(setting)))
       .filter(setting => !isAnyOf(expected, `${titleOf(before)}: ${textOf(setting)}`))
-    if (lost.length === 0) return []
-    return [
-      warning([`${titleOf(before)} loses these settings${condition}:`, ...new Set(lost.map(shownTextOf))].join('\n  ')),
-    ]
+    const [shown, title] = situation.manager
+      ? [inMissingContainers(lost, remaining), 'has no such container in our file, so patches of these stop matching']
+      : [lost, 'loses these settings']
+    if (shown.length === 0) return []
+    return [warning([`${titleOf(before)} ${title}:`, ...new Set(shown.map(shownTextOf))].join('\n  '))]
+  })
+}
+
+/** A tool goes on applying the user's patches, unless they name a container that only upstream's file has. */
+function inMissingContainers(lost: readonly Setting[], remaining: ReadonlySet<string>): Setting[] {
+  // A container whose image is the user's own comes from a patch too.
+  const withImage = [...remaining, ...lost.map(textOf)]
+  return lost.filter(({ path }) => {
+    const [container] = /^.*ontainers\[[^\]]+\]/.exec(path) ?? []
+    return container !== undefined && !withImage.some(text => text.startsWith(`${container}.image=`))
   })
 }
 
@@ -85,7 +94,8 @@ const MEMBERLIST_VARIABLES = [
   'METALLB_ML_SECRET_NAME',
 ]
 
-export function* restoredVariables({ trial }: Observation): Iterable<Finding> {
+export function* restoredVariables({ situation, trial }: Observation): Iterable<Finding> {
+  if (situation.manager) return
   const variablesOf = ({ spec }: Workload) =>
     spec.template.spec.containers.flatMap(({ env = [] }) => env.map(({ name }) => name))
   for (const after of trial.objects.filter(isWorkload)) {

@@ -1,29 +1,44 @@
 /** What a switch from another installation has in common for Helm and for manifests. */
 import { bgpPeers } from '../../api/index.ts'
 import { MAX_PAUSE_MS } from '../../core/announcement/index.ts'
+import { containerOf, settingOf } from '../../inspect/source/index.ts'
 import { adviceOnUnusedFrr } from '../../inspect/status/index.ts'
 import type { CommandLines } from '../command-lines.ts'
-import { type Finding, failure, note } from '../finding.ts'
+import { type Finding, failure, note, warning } from '../finding.ts'
 import { ofType } from '../objects.ts'
 import type { Request } from '../request.ts'
-import type { Values } from '../values.ts'
+import { podOf } from '../running.ts'
+import type { Defaults, Values } from '../values.ts'
+import type { Verb } from './change.ts'
 import type { Situation, Validation } from './observation.ts'
 
 export const DETECTION_FLAG = 'failure-detection-time'
 
-export interface Availability {
-  readonly findings: readonly Finding[]
-  /** The arguments of a later run that turns high availability on. Empty unless this is a switch without it. */
-  readonly laterArgs: readonly string[]
+/** A switch installs what a new installation gets, but keeps the BGP mode. */
+export function defaultsOfSwitch(situation: Situation): Defaults {
+  return { highAvailability: hasMemberlist(situation), bgpMode: situation.running!.bgpMode }
 }
 
-/** A switch keeps upstream's behavior unless the user asks for high availability. */
-export function availabilityOf(values: Values, isSwitch: boolean): Availability {
-  const chosen = values.speaker?.flags?.[DETECTION_FLAG]
-  const findings = chosen ? [noteOnDetection(String(chosen))] : []
-  if (values.highAvailability || !isSwitch) return { findings, laterArgs: [] }
-  findings.push(note('the switch does not turn on high availability. The last lines print the command that does'))
-  return { findings, laterArgs: ['--set', 'highAvailability=true'] }
+/** A switch does not turn memberlist on, because a firewall may be the reason why it is off. */
+function hasMemberlist({ running, values }: Situation): boolean {
+  const address = containerOf(podOf(running!.main))?.env?.find(({ name }) => name === 'METALLB_ML_BIND_ADDR')
+  return values.speaker?.memberlist?.enabled ?? Boolean(address?.value || address?.valueFrom)
+}
+
+/** What users notice of the change. */
+export function* noticesOf(situation: Situation, values: Values, verb: Verb): Iterable<Finding> {
+  const detection = values.speaker?.flags?.[DETECTION_FLAG]
+  if (detection) yield noteOnDetection(String(detection))
+  if (verb !== 'take over' || situation.running === undefined) return
+  if (!hasMemberlist(situation))
+    yield warning(
+      'high availability needs memberlist, which is off. Admit port 7946 between the nodes, turn memberlist on ' +
+        '(speaker.memberlist.enabled in a chart), and add --set highAvailability=true',
+    )
+  else if (values.highAvailability && situation.values.highAvailability === undefined)
+    yield note('the switch turns on high availability. To decline, add --set highAvailability=false')
+  if (settingOf(podOf(situation.running.main), 'port') === '7472')
+    yield warning('the metrics move from HTTP on port 7472 to HTTPS on port 9120, and need a token')
 }
 
 function noteOnDetection(time: string): Finding {

@@ -16,6 +16,7 @@ import { type ClusterPrograms, Interrupted } from '../../ports/index.ts'
 import { Cluster } from '../cluster.ts'
 import { linesFor } from '../command-lines.ts'
 import { architecturesOf, type Pod, type Workload } from '../objects.ts'
+import type { Options } from '../options.ts'
 import {
   argoApplications,
   CHART_KINDS,
@@ -24,10 +25,8 @@ import {
   calicoPodIn,
   ciliumPodIn,
   controllerRevisions,
-  EXCLUDED_INTERFACES,
   felixConfigurations,
-  hasValuesOfRelease,
-  type Installed,
+  fluxReleases,
   type Manager,
   managerOf,
   type Observation,
@@ -38,7 +37,7 @@ import {
   whyLeftAlone,
 } from '../plan/index.ts'
 import type { Host, Request } from '../request.ts'
-import { findRunning, placeOf, type Running } from '../running.ts'
+import { findRunning, isFromChart, placeOf, type Running } from '../running.ts'
 import type { Values } from '../values.ts'
 import { installedRelease } from './release.ts'
 import { tryOut } from './trial.ts'
@@ -49,6 +48,7 @@ const NOT_READ = {
   release: undefined,
   manager: undefined,
   installedValues: {},
+  knowsValues: false,
   typedValues: {},
   values: {},
   jobObjects: NO_OBJECTS,
@@ -80,16 +80,12 @@ async function readSituation({ programs, images }: Host, request: Request): Prom
   const marked = running && !ignoresMarks ? managerOf(running, others) : undefined
   const release = await readRelease(programs, request, running, marked)
   const manager = running && whyLeftAlone(request.product, running, { marked, release })
-  const installedValues = installedValuesOf(running, release, manager)
-  const { valueArgs } = request.options
   return {
     ...common,
     state: { ...state, others, frrConfigurations: frr },
     release,
     manager,
-    installedValues,
-    typedValues: manager ? await mergeValues(programs, {}, valueArgs) : {},
-    values: await mergeValues(programs, installedValues, valueArgs),
+    ...(await readValues(programs, request.options, { running, release, manager })),
     jobObjects,
     formerWebhooks: formerWebhooks(webhooks, place.namespace),
   }
@@ -108,10 +104,27 @@ async function readRelease(programs: ClusterPrograms, request: Request, running?
   return marked ? read().catch(ignoreFailure) : read()
 }
 
-function installedValuesOf(running?: Running, release?: Installed, manager?: Manager): Values {
-  if (hasValuesOfRelease({ release })) return release!.values
-  if (running === undefined) return {}
-  return manager ? valuesOfPods(running) : storedValues(running)
+async function readValues(
+  programs: ClusterPrograms,
+  { fileArgs, valueArgs }: Options,
+  { running, release, manager }: Pick<Situation, 'running' | 'release' | 'manager'>,
+) {
+  // A parent chart may have the values in a file that Helm does not show.
+  let known = release?.isSubchart === false ? release.values : undefined
+  let typedArgs = valueArgs
+  // For a tool, the files are then those that the user has in Git. Those of a parent chart have the values in a field.
+  if (manager && isFromChart(running!) && known === undefined && fileArgs.length > 0) {
+    const inFiles: Values & { metallb?: Values } = await mergeValues(programs, {}, fileArgs)
+    known = inFiles.metallb ?? inFiles
+    typedArgs = valueArgs.slice(fileArgs.length)
+  }
+  const installedValues = known ?? (running ? (manager ? valuesOfPods : storedValues)(running) : {})
+  return {
+    installedValues,
+    knowsValues: known !== undefined,
+    typedValues: manager ? await mergeValues(programs, {}, typedArgs) : {},
+    values: await mergeValues(programs, installedValues, typedArgs),
+  }
 }
 
 function ignoreFailure(error: Error): undefined {
@@ -155,10 +168,10 @@ async function readOthers(cluster: Cluster, pods: readonly Pod[], running?: Runn
   else if (running)
     lists.push(
       ...[...POD_POLICIES, controllerRevisions].map(type => cluster.list(type, { namespace: cluster.namespace })),
-      configMapsNamed(cluster, cluster.namespace, EXCLUDED_INTERFACES),
     )
-  if (running && managerOf(running, [])?.tool === 'Argo CD')
-    lists.push(cluster.list(argoApplications).catch(error => ignoreFailure(error) ?? []))
+  const tool = running && managerOf(running, [])?.tool
+  const type = tool === 'Argo CD' ? argoApplications : tool === 'Flux' && fluxReleases
+  if (type) lists.push(cluster.list<KubeObject>(type).catch(error => ignoreFailure(error) ?? []))
   return (await Promise.all(lists)).flat()
 }
 

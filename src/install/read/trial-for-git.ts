@@ -5,8 +5,9 @@ import { Cluster } from '../cluster.ts'
 import { error, warning } from '../finding.ts'
 import { isSameObject } from '../objects.ts'
 import { lacksPermission } from '../permissions.ts'
-import { hasValuesOfRelease, type Proposal, type Situation, type Trial } from '../plan/index.ts'
+import type { Proposal, Situation, Trial } from '../plan/index.ts'
 import type { Host } from '../request.ts'
+import { withSettings } from '../values.ts'
 import { renderChart } from './chart.ts'
 
 export async function tryForGit(
@@ -20,7 +21,8 @@ export async function tryForGit(
     if (change.way === 'manifests') return await tryReplacing(host, situation, change.objectsWith(images))
     await host.programs.requireHelm()
     hasPrograms = true
-    const { objects, ignoredValues } = await renderChart(host, situation, change.valueArgs, images)
+    const installedValues = withSettings(situation.values, change.settings)
+    const { objects, ignoredValues } = await renderChart(host, { ...situation, installedValues }, [], images)
     return { ignoredValues, objects: knowsEntries(situation) ? objects : objects.filter(({ kind }) => kind !== 'Job') }
   } catch (cause) {
     if (cause instanceof Interrupted) throw cause
@@ -34,7 +36,7 @@ export async function tryForGit(
 /** If the pools of the values are only in Git, the trial's Job would take them for deleted. */
 function knowsEntries(situation: Situation): boolean {
   const { addresses, configuration } = situation.values
-  return hasValuesOfRelease(situation) || addresses !== undefined || configuration !== undefined
+  return situation.knowsValues || addresses !== undefined || configuration !== undefined
 }
 
 /** A tool removes what its files no longer have. Its own labels and annotations on the workloads stay. */

@@ -21,16 +21,16 @@ export async function tryOut(host: Host, request: Request, situation: Situation,
   const tryPodsOf = (objects: readonly KubeObject[]) =>
     tryPods(cluster, { objects, running: running?.workloads ?? [], delivery, importImage })
   if (proposal.way === 'refusal') return NOTHING
-  if (proposal.way === 'left alone') {
-    const trial = { ...NOTHING, ...(await tryForGit(host, situation, proposal)) }
-    return { ...trial, pods: await tryPodsOf(trial.objects), validation: await validate() }
-  }
 
   const { registry } = delivery.images
   const login = delivery.method === 'push' ? await host.registries.checkLogin(registry!) : undefined
   // This rejects without a login, before the user is asked.
   if (registry && wantsPullSecret) await host.registries.dockerConfigFor(hostOf(registry))
   const common = { ...NOTHING, registryNeedsLogin: login?.needsLogin }
+  if (proposal.way === 'left alone') {
+    const trial = { ...common, ...(await tryForGit(host, situation, proposal)) }
+    return { ...trial, pods: await tryPodsOf(trial.objects), validation: await validate() }
+  }
   if (proposal.way === 'images only') return { ...common, pods: await tryPodsOf([]) }
 
   const [tried, statusFailure] = await Promise.all([

@@ -1,43 +1,52 @@
 /**
- * The lines that `metallbctl install --switch` prints for a tool take upstream's real programs to high availability and
- * back, under traffic. Helm and kubectl apply them as that tool does, and a release's files stand in for its registry.
+ * `npm run deploy -- --switch --registry` pushes to a registry, and its lines for a tool take upstream's real programs
+ * to high availability and back, under traffic. Helm and kubectl apply the lines as that tool does.
  */
 import assert from 'node:assert/strict'
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { parse } from 'yaml'
-import { writeAllInOne, writeChart } from '../../../tools/manifests/release.ts'
-import { VERSION } from '../../../tools/manifests/version.ts'
+import { MANIFEST_FILE } from '../../../src/install/plan/index.ts'
+import { inside } from '../../../src/lab/index.ts'
 import { linesOf, merged, type Values } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { printedChange } from '../../framework/deploy/printed-change.ts'
+import { applyDifference, printedChange, printedDifferences } from '../../framework/deploy/printed-change.ts'
 import { eventually } from '../../framework/eventually.ts'
-import { dir, kubectl, metallbctl, mustRunMetallbctl, shell } from '../../framework/kubernetes/cluster.ts'
+import { dir, kubectl, mustRunMetallbctl, plan, shell } from '../../framework/kubernetes/cluster.ts'
 import { startRouter } from '../../framework/kubernetes/installation.ts'
+import { LOGIN, startRegistry, type TestRegistry } from '../../framework/registry.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { needsUpstream } from '../../framework/upstream-files.ts'
 import { poolYaml } from '../../framework/workloads/index.ts'
 import { assertPageShows } from '../shared/shown-output.ts'
-import { commandsAfter } from './deploy-command.ts'
+import { commandsAfter, deploy } from './deploy-command.ts'
 import { type Mark, markForArgoCd, markForFlux, markForK0s, markForK3s, markForTalos } from './deploy-switch/marks.ts'
 import { runsOurs } from './deploy-switch/pods.ts'
 import { type Installation, MANAGED, nameOf } from './deploy-switch/table.ts'
 import { serve, servesNewService, underTraffic } from './deploy-switch/traffic.ts'
-import { Upstream } from './deploy-switch/upstream.ts'
+import { LOG_LEVEL, Upstream } from './deploy-switch/upstream.ts'
 
-/** The nodes have our images under this name. */
-const REGISTRY = 'registry.example.com/metallb-ts'
-const COMMAND = ['install', '--switch', '--images', REGISTRY]
-const CHART = join(dir, 'our-chart')
+const PORT = 5000
+const HOST = `127.0.0.1:${PORT}`
+const REGISTRY = `${HOST}/metallb-ts`
+const ARGS = ['--switch', '--registry', REGISTRY, '--plain-http', '--pull-secret', '--yes']
+/** Helm pulls the pushed chart into this folder. */
+const CHART = join(dir, 'pulled/metallb')
+const LOGIN_FILE = join(dir, 'auth.json')
 const SERVER_SIDE = ['--server-side', '--force-conflicts']
 
 let router: Frr
+const registries: TestRegistry[] = []
 before(async () => {
-  writeChart(CHART, { registry: REGISTRY, version: VERSION })
+  // containerd pulls without TLS only from a loopback address. So each host has a registry, with the same contents.
+  for (const { netns } of [plan.client, ...plan.nodes])
+    registries.push(await startRegistry(join(dir, 'registry'), PORT, inside(netns), { wantsLogin: true }))
+  process.env.REGISTRY_AUTH_FILE = LOGIN_FILE
+  writeFileSync(LOGIN_FILE, JSON.stringify({ auths: { [HOST]: { auth: btoa(LOGIN) } } }))
   router = await startRouter()
 })
-after(() => router?.stop())
+after(() => Promise.all([router?.stop(), ...registries.map(registry => registry.stop())]))
 
 function withUpstream(installation: Installation, tests: (upstream: Upstream) => void): void {
   describe(`upstream ${nameOf(installation)}`, needsUpstream(), () => {
@@ -52,12 +61,13 @@ function withUpstream(installation: Installation, tests: (upstream: Upstream) =>
 }
 
 /** All that the command prints while the cluster has this mark. */
-async function outputFor(upstream: Upstream, mark?: Mark): Promise<string> {
+async function outputFor(upstream: Upstream, mark?: Mark, ...flags: string[]): Promise<string> {
   const unmark = await mark?.(upstream)
-  const { stdout, stderr } = await metallbctl(...COMMAND)
+  const { code, stdout, stderr } = await deploy(...ARGS, ...flags)
   await unmark?.()
-  assert.doesNotMatch(stderr, /^error|not known whether|loses these settings/m)
-  return stdout + stderr
+  assert.equal(code, 0, stdout + stderr)
+  assert.doesNotMatch(stdout, /not known whether|stop matching|only the images/m)
+  return stdout
 }
 
 const documentsOf = (output: string) => printedChange(output).map(text => parse(text))
@@ -95,15 +105,18 @@ withUpstream(MANAGED.chart, upstream => {
   const withOwn = (values: Values) => merged(upstream.values() as Values, values)
   let values: Values
 
-  test('the lines for Flux, k3s and k0s name the same chart and the same values', async () => {
+  test('the lines for Flux, k3s and k0s name the pushed chart, and the same values', async () => {
     const [repository, { spec: flux }] = documentsOf(await outputFor(upstream, markForFlux))
-    const [{ spec: k3s }] = documentsOf(await outputFor(upstream, markForK3s))
-    const [k0s] = documentsOf(await outputFor(upstream, markForK0s))[0].spec.extensions.helm.charts
+    const [{ spec: k3s }] = documentsOf(await outputFor(upstream, markForK3s, '--dry-run'))
+    const [k0s] = documentsOf(await outputFor(upstream, markForK0s, '--dry-run'))[0].spec.extensions.helm.charts
     values = flux.values
-    const expected = [`oci://${REGISTRY}/charts/metallb`, VERSION, values]
-    assert.deepEqual([`${repository.spec.url}/${flux.chart.spec.chart}`, flux.chart.spec.version, values], expected)
+    const { version } = flux.chart.spec
+    const expected = [`oci://${REGISTRY}/charts/metallb`, version, values]
+    assert.deepEqual([`${repository.spec.url}/${flux.chart.spec.chart}`, version, values], expected)
     assert.deepEqual([k3s.chart, k3s.version, parse(k3s.valuesContent)], expected)
     assert.deepEqual([k0s.chartname, k0s.version, parse(k0s.values)], expected)
+    const flags = `--plain-http --registry-config ${LOGIN_FILE} --untar --untardir ${dirname(CHART)}`
+    await shell(`helm pull ${k3s.chart} --version ${version} ${flags}`)
   })
 
   test('a parent chart with a pool of its own renders the same objects from its lines', async () => {
@@ -117,7 +130,7 @@ withUpstream(MANAGED.chart, upstream => {
     }
     dependOn(upstream.filesOf(), { dependencies: [{ name: 'metallb', version: upstream.row.version }] })
     await helm('upgrade', parent, { metallb: withOwn({}) }, '--force-conflicts')
-    const [dependency, { metallb }] = documentsOf(await outputFor(upstream))
+    const [dependency, { metallb }] = documentsOf(await outputFor(upstream, undefined, '--dry-run'))
     assert.equal(dependency.dependencies[0].repository, `oci://${REGISTRY}/charts`)
 
     dependOn(CHART, dependency)
@@ -136,8 +149,8 @@ withUpstream(MANAGED.chart, upstream => {
       revert: () => upstream.helmUpgrade(),
       meanwhile: async () => {
         const output = await outputFor(upstream, markForFlux)
-        assert.deepEqual(documentsOf(output), [{ spec: { chart: { spec: { version: VERSION } } } }])
-        assert.doesNotMatch(output, /only the images/)
+        assert.match(output, /^To run version \S+ of our chart/m)
+        assert.doesNotMatch(output, /^[+-] *\w+:/m, 'the same build needs no change')
       },
     }))
 
@@ -146,7 +159,8 @@ withUpstream(MANAGED.chart, upstream => {
     const former = await render(upstream.filesOf(), {})
     await upstream.applyAndPrune(former, former, [])
     const output = await outputFor(upstream, markForArgoCd)
-    assertPageShows('docs/guide/switch.md', `metallbctl ${COMMAND.join(' ')}`, output.replaceAll(VERSION, 'VERSION'))
+    const shown = output.replaceAll(REGISTRY, 'registry.example.com/lb').replace(/[\d.]+-deploy\.\w+/g, 'VERSION')
+    assertPageShows('docs/guide/switch.md', 'npm run deploy -- --switch --registry registry.example.com/lb', shown)
     const { source } = documentsOf(output)[0].spec
     assert.deepEqual(source.helm.valuesObject, merged(values, { speaker: { prioritize: true } }))
     const ours = await render(CHART, source.helm.valuesObject)
@@ -159,9 +173,9 @@ withUpstream(MANAGED.chart, upstream => {
 
   test('without a BGPPeer, the switch names the value that removes frr-k8s', async () => {
     const note = /no BGPPeer needs frr-k8s: .*frrk8s.enabled=false/
-    assert.doesNotMatch(await outputFor(upstream, markForFlux), note)
+    assert.doesNotMatch(await outputFor(upstream, markForFlux, '--dry-run'), note)
     await upstream.kubectl('delete', 'bgppeers', '--all')
-    assert.match(await outputFor(upstream, markForFlux), note)
+    assert.match(await outputFor(upstream, markForFlux, '--dry-run'), note)
   })
 })
 
@@ -173,12 +187,18 @@ for (const installation of [MANAGED.manifests, MANAGED.manifestsWithFrr])
       // From now on the fields belong to an apply on the server, as they would to the tool.
       await upstream.applyAndPrune(former, former, SERVER_SIDE)
       const output = await outputFor(upstream, markForFlux)
-      const [kustomization = '', ...added] = printedChange(output)
-      assert.deepEqual(printedChange(await outputFor(upstream, markForTalos)).slice(0, -1), [kustomization, ...added])
+      const differences = printedDifferences(output)
+      assert.deepEqual(printedDifferences(await outputFor(upstream, markForTalos, '--dry-run')), differences)
 
-      writeAllInOne(upstream.folder, { registry: REGISTRY, version: VERSION })
-      writeFileSync(join(upstream.folder, 'kustomization.yaml'), kustomization)
-      writeFileSync(join(upstream.folder, 'high-availability.yaml'), added.join('---\n'))
+      // The user's file is a local copy of upstream's, with another log level. A patch now supplies that.
+      cpSync(MANIFEST_FILE, join(upstream.folder, MANIFEST_FILE))
+      rmSync(MANIFEST_FILE)
+      const file = join(upstream.folder, 'kustomization.yaml')
+      const remote = differences[0]!.find(line => line.startsWith('-'))!.replace('-  - ', '')
+      const present = readFileSync(file, 'utf8').replace(basename(upstream.filesOf()), remote)
+      const patch = `[{ op: replace, path: /spec/template/spec/containers/0/args/1, value: --log-level=${LOG_LEVEL} }]`
+      const own = `patches:\n  - target: { kind: DaemonSet, name: speaker }\n    patch: '${patch}'\n`
+      writeFileSync(file, differences.reduce(applyDifference, present + own))
       const ours = await build()
       await commitAndRevert(t, upstream, {
         output,

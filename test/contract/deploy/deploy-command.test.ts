@@ -17,7 +17,7 @@ import { importImages } from '../../../src/install/carry-out/import.ts'
 import { waitForRollout } from '../../../src/install/carry-out/rollout.ts'
 import { shellLine } from '../../../src/install/command-lines.ts'
 import { CHECKS } from '../../../src/install/finding.ts'
-import { IMAGES, pullSecretArgs } from '../../../src/install/images.ts'
+import { IMAGES, pullSecretSetting } from '../../../src/install/images.ts'
 import type { Node, Workload } from '../../../src/install/objects.ts'
 import { explainForbidden } from '../../../src/install/permissions.ts'
 import { checkCluster, checkCpuLimits, checkNodes, checkRollout, type Facts } from '../../../src/install/plan/checks.ts'
@@ -277,8 +277,8 @@ test("its own values do not replace the user's", () => {
     ),
     [],
   )
-  const [, secrets] = pullSecretArgs({ imagePullSecrets: [{ name: 'mine' }] })
-  assert.equal(secrets, 'imagePullSecrets[0].name=mine,imagePullSecrets[1].name=metallb-registry')
+  const [, secrets] = pullSecretSetting({ imagePullSecrets: [{ name: 'metallb-registry' }, { name: 'mine' }] })
+  assert.deepEqual(secrets, [{ name: 'mine' }, { name: 'metallb-registry' }])
 })
 
 test('options become arguments for Helm, which a shell reads back from the printed line', async () => {

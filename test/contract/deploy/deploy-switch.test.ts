@@ -3,10 +3,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
 import { productOf } from '../../../src/apps/cli/install/product.ts'
+import { checkAgentPlacement } from '../../../src/install/plan/difference/objects.ts'
 import { adviceFor } from '../../../src/install/plan/git/only-images.ts'
+import type { Situation } from '../../../src/install/plan/index.ts'
 import { managerOf } from '../../../src/install/plan/managers.ts'
 import { isOwn, manifestsFor, obstacleIn, outdatedObjects, storedValues } from '../../../src/install/plan/manifests.ts'
-import { availabilityOf } from '../../../src/install/plan/switch.ts'
+import { noticesOf } from '../../../src/install/plan/switch.ts'
 import { isSubchart } from '../../../src/install/read/release.ts'
 import { findRunning, isWorkload, type Running } from '../../../src/install/running.ts'
 import { defaultSettings, setArgs } from '../../../src/install/values.ts'
@@ -183,7 +185,7 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.match(argsOf(withoutKeeping), /avoid-dead-nodes-port/)
     assert.doesNotMatch(argsOf(withoutKeeping), /keep-connections/)
     const off = { highAvailability: false }
-    assert.equal(argsOf(runWith(available, off)), argsOf(switched).replace('=4s', '=400ms'))
+    assert.equal(argsOf(runWith(available, off)), argsOf(switched).replace(' "--failure-detection-time=4s', ''))
     assert.ok(outdatedObjects(product, storedValues(available), off).some(({ kind }) => kind === 'DaemonSet'))
   })
 
@@ -215,7 +217,7 @@ describe("upstream's installations", needsUpstream(), () => {
   })
 
   const ADVISED = { registry: 'example.com', tag: 'TAG' }
-  const documentsFor = (running: Running, kind?: 'Talos' | 'k0s') =>
+  const documentsFor = (running: Running, kind?: 'k0s') =>
     parseAllDocuments(adviceFor(running, ADVISED, kind).yaml.join('\n')).map(document => document.toJS())
   const IMAGE_VALUES = { speaker: { image: { repository: 'example.com/speaker', tag: 'TAG' } } }
 
@@ -229,30 +231,42 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.match(documentsFor(withShell)[0].resources[0], /v0.15.3\/config\/manifests\/metallb-frr.yaml$/)
   })
 
-  test('Talos and k0s get lines for their own configuration', () => {
-    const [chart, manifests] = [upstream('chart-rendered.yaml', '0.14.9'), upstream('metallb-native.yaml', '0.14.9')]
+  test('k0s gets lines for its own configuration', () => {
+    const chart = upstream('chart-rendered.yaml', '0.14.9')
     assert.partialDeepStrictEqual(documentsFor(chart), [IMAGE_VALUES])
     const [entry] = documentsFor({ ...chart, release: 'lb' }, 'k0s')[0].spec.extensions.helm.charts
     assert.equal(entry.name, 'lb')
     assert.partialDeepStrictEqual(parse(entry.values), IMAGE_VALUES)
-    assert.partialDeepStrictEqual(documentsFor(manifests, 'Talos'), [
-      { resources: ['present.yaml'], images: [{ newName: 'example.com/speaker' }] },
-      { cluster: { inlineManifests: [{ name: 'metallb' }] } },
-    ])
+  })
+
+  test("the advice mends a policy that would pull imported images, but not that of another program's", () => {
+    const alwaysPulling = (file: 'chart-rendered.yaml' | 'metallb-frr.yaml') => {
+      const running = upstream(file, '0.14.9')
+      const { containers, initContainers = [] } = running.main.spec.template.spec
+      for (const container of [...containers, ...initContainers])
+        Object.assign(container, { imagePullPolicy: 'Always' })
+      return documentsFor(running)[0]
+    }
+    assert.equal(documentsFor(upstream('chart-rendered.yaml', '0.14.9'))[0].speaker.image.pullPolicy, undefined)
+    assert.equal(alwaysPulling('chart-rendered.yaml').speaker.image.pullPolicy, 'IfNotPresent')
+    const { containers, initContainers } = parse(alwaysPulling('metallb-frr.yaml').patches[0].patch).spec.template.spec
+    assert.deepEqual(containers, [{ name: 'speaker', imagePullPolicy: 'IfNotPresent' }])
+    assert.ok(initContainers.some(({ name }: { name: string }) => name === 'cp-reloader'))
+  })
+
+  test('a node agent with a placement that the speakers lack is named', () => {
+    const objects = objectsFor(upstream('metallb-native.yaml'), { ...ADDITIONS, values: { highAvailability: true } })
+    const running = findRunning(objects.filter(isWorkload))!
+    assert.deepEqual(checkAgentPlacement(running), [])
+    running.workloads.at(-1)!.spec.template.spec.nodeSelector = { rack: 'absent' }
+    assert.match(checkAgentPlacement(running)[0]!.message, /^DaemonSet return-path keeps .*\n {2}nodeSelector.rack$/)
   })
 })
 
-test('a switch without high availability says so, and names the values that turn it on', () => {
-  const { findings, laterArgs } = availabilityOf({}, true)
-  assert.match(findings.map(({ message }) => message).join(), /not turn on high availability/)
-  assert.equal(laterArgs.join(' '), '--set highAvailability=true')
-  assert.deepEqual(availabilityOf({ highAvailability: true }, true), { findings: [], laterArgs: [] })
-  assert.deepEqual(availabilityOf({}, false), { findings: [], laterArgs: [] })
-})
-
 test('the plan notes a detection time, because it replaces the rule for all addresses', () => {
-  const notesFor = (time: string | null) =>
-    availabilityOf({ speaker: { flags: { 'failure-detection-time': time } } }, false).findings
+  const notesFor = (time: string | null) => [
+    ...noticesOf({} as Situation, { speaker: { flags: { 'failure-detection-time': time } } }, 'upgrade'),
+  ]
   assert.match(notesFor('400ms')[0]!.message, /moves every address after 400ms of silence/)
   assert.deepEqual(notesFor(null), [])
 })

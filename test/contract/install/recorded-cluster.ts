@@ -1,4 +1,5 @@
 /** Plays kubectl, Helm and metallbctl from the record of a cluster, and reports each command that is no mere read. */
+import { readFileSync } from 'node:fs'
 import { parse, stringify } from 'yaml'
 import type { KubeObject } from '../../../src/core/kubernetes/object.ts'
 import { isSameObject, type Pod, titleOf } from '../../../src/install/objects.ts'
@@ -149,9 +150,10 @@ const textOf = (objects: readonly KubeObject[]) => objects.map(one => stringify(
 
 function withSetArgs(values: Values, args: readonly string[]): Values {
   const settings = args.filter((_, index) => args[index - 1] === '--set').map(setting => setting.split('='))
+  const files = args.filter((arg, index) => args[index - 1] === '--values' && arg !== '-')
   return settings.reduce(
     (all, [path = '', text = '']) => withValue(all, path, parse(text.replace(/^{(.*)}$/, '[$1]'))),
-    values,
+    Object.assign({}, values, ...files.map(file => parse(readFileSync(file, 'utf8')))),
   )
 }
 

@@ -4,8 +4,6 @@ import { parseCommand } from '../../../src/apps/cli/command.ts'
 import { INSTALL, optionsOf } from '../../../src/apps/cli/install/flags.ts'
 import { productOf } from '../../../src/apps/cli/install/product.ts'
 import { type ImageSource, install } from '../../../src/install/index.ts'
-import { makePlan } from '../../../src/install/plan/index.ts'
-import { readCluster } from '../../../src/install/read/index.ts'
 import type { Host, Request } from '../../../src/install/request.ts'
 import type { LocalImages, Registries, Terminal } from '../../../src/ports/index.ts'
 import { fakeHost } from '../../../src/testing/install/host.ts'
@@ -24,18 +22,13 @@ const invocation = {
 }
 
 /** All that the user sees, and between it the question (?) and the commands that change something or wait ($). */
-export async function transcriptOf(recording: Recording): Promise<string> {
+export async function transcriptOf(recording: Recording, writeFile?: Host['writeFile']): Promise<string> {
   const lines: string[] = []
-  await install(hostFor(recording, lines), requestFor(recording)).catch(({ message }) =>
+  const host = hostFor(recording, lines)
+  await install({ ...host, writeFile: writeFile ?? host.writeFile }, requestFor(recording)).catch(({ message }) =>
     lines.push(`failed: ${message}`),
   )
   return `${lines.join('\n')}\n`
-}
-
-export async function planFor(recording: Recording) {
-  const request = requestFor(recording)
-  const observation = await readCluster(hostFor(recording, []), request)
-  return { plan: makePlan(JSON.parse(JSON.stringify(observation)), request), observation, request }
 }
 
 function requestFor({ args, isOfClone }: Recording): Request {
@@ -76,6 +69,7 @@ function hostFor(recording: Recording, lines: string[]): Host {
   const registries: Registries = {
     checkLogin: async () => ({ needsLogin: true }),
     dockerConfigFor: async () => 'LOGIN',
+    pushChart: async (registry, version) => report(`push ${registry}/charts/metallb:${version}`),
   }
   return {
     programs: new RecordedCluster(recording, report),
@@ -84,6 +78,7 @@ function hostFor(recording: Recording, lines: string[]): Host {
     terminal,
     clock: fakeHost().clock,
     hash: sha256,
+    writeFile: name => report(`write ${name}`),
   }
 }
 

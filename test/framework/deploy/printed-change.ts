@@ -1,16 +1,49 @@
 /** Reads the lines that `metallbctl install` prints for an installation that a tool manages. */
 import assert from 'node:assert/strict'
 
-/** The YAML documents in the paragraph after the one that has these words. */
-function documentsAfter(words: string, output: string): string[] {
-  const paragraphs = output.split('\n\n')
-  const index = paragraphs.findIndex(paragraph => paragraph.includes(words))
-  assert.notEqual(index, -1, output)
-  return `${paragraphs[index + 1]}\n`.split(/^---\n/m)
+/** The differences that lead to our chart or manifests, each as its lines with their signs. */
+export function printedDifferences(output: string): string[][] {
+  const paragraphs = output.split('\n\n').filter(paragraph => /^# .*(\n[ +-].*)+$/.test(paragraph))
+  assert.notEqual(paragraphs.length, 0, output)
+  return paragraphs.map(paragraph => paragraph.split('\n').slice(1))
 }
 
-/** Those for our chart or manifests. */
-export const printedChange = (output: string): string[] => documentsAfter('merge these lines', output)
+/** The YAML of each difference, as it is afterwards. */
+export function printedChange(output: string): string[] {
+  const afterwards = (line: string) => (line.startsWith('-') ? '' : `${line.slice(1)}\n`)
+  return printedDifferences(output).map(lines => lines.map(afterwards).join(''))
+}
 
-/** Those that replace only the images. */
-export const printedImages = (output: string): string[] => documentsAfter('only the images.', output)
+/**
+ * Edits the text as somebody does who does not understand YAML. A line to remove must be there, but for its quotes. Any
+ * other line that is missing is added at the end of the lines below its parent.
+ */
+export function applyDifference(text: string, difference: readonly string[]): string {
+  const lines = text.split('\n').filter(line => line !== '')
+  const removed = new Set<object>()
+  const entries = lines.map(line => ({ line }))
+  const indentOf = (line: string) => line.search(/\S/)
+  const parents = [{ indent: -1, index: -1 }]
+  for (const [sign, line] of difference.map(one => [one[0], one.slice(1)] as const)) {
+    while (parents.at(-1)!.indent >= indentOf(line)) parents.pop()
+    const parent = parents.at(-1)!
+    let end = parent.index + 1
+    while (end < entries.length && indentOf(entries[end]!.line) > parent.indent) end++
+    const unquoted = line.replaceAll('"', '')
+    let index =
+      sign === '+' ? -1 : entries.findIndex((one, at) => at > parent.index && at < end && one.line === unquoted)
+    if (sign === '-') removed.add(entries[index] ?? assert.fail(`"${line}" is not in:\n${text}`))
+    if (index < 0) {
+      index = end
+      entries.splice(index, 0, { line })
+    }
+    parents.push({ indent: indentOf(line), index })
+  }
+  return entries.map(entry => (removed.has(entry) ? '' : `${entry.line}\n`)).join('')
+}
+
+/** The YAML documents that replace only the images. */
+export function printedImages(output: string): string[] {
+  const [, paragraph] = /To replace only the images.*\n\n((?:.+\n)+)/.exec(output) ?? assert.fail(output)
+  return paragraph!.split(/^---\n/m)
+}

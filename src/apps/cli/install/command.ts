@@ -1,5 +1,5 @@
 /** `metallbctl install`: gives the installer its ports. */
-import { isAbsolute } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import {
   BundledFiles,
   catchInterruptions,
@@ -11,6 +11,7 @@ import {
 } from '../../../adapters/install/index.ts'
 import { systemClock } from '../../../adapters/system/clock.ts'
 import { sha256 } from '../../../adapters/system/hash.ts'
+import { writeAtomically } from '../../../adapters/system/text-file.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { type ImageSource, install, NO_IMAGES, NOTHING_CHANGED } from '../../../install/index.ts'
 import type { LocalImages } from '../../../ports/index.ts'
@@ -50,10 +51,11 @@ export async function runInstaller(options: InstallOptions, caller: Caller): Pro
   const host = {
     programs: clusterPrograms(kubeconfig.copy, caller.script, files),
     images,
-    registries: registries(options.isPlainHttp),
+    registries: registries(options.isPlainHttp, files),
     terminal,
     clock: systemClock,
     hash: sha256,
+    writeFile: (name: string, text: string) => writeAtomically(join(options.folder, name), text),
   }
   const invocation = {
     metallbctl: caller.metallbctl,
@@ -66,10 +68,10 @@ export async function runInstaller(options: InstallOptions, caller: Caller): Pro
   return EXIT.ok
 }
 
-function sourceOf({ images, registry, wantsSwitch }: InstallOptions, { ownImages }: Caller): ImageSource {
+function sourceOf({ images, registry, isDryRun }: InstallOptions, { ownImages }: Caller): ImageSource {
   if (images === undefined ? ownImages : isAbsolute(images)) return { kind: 'local' }
   if (images === undefined && RELEASE_REGISTRY === undefined) {
-    if (wantsSwitch) return { kind: 'none' }
+    if (isDryRun) return { kind: 'none' }
     throw new Failed(NO_IMAGES)
   }
   if (registry !== undefined)

@@ -18,7 +18,10 @@ const FLAGS = {
     value: 'RANGE',
     help: 'free addresses for Services, such as 192.168.1.240-250',
   },
-  switch: { type: 'boolean', help: "take over upstream's Helm release or manifests, with their settings" },
+  switch: {
+    type: 'boolean',
+    help: "take over upstream's installation with its settings, or print the change for the tool that manages it",
+  },
   images: {
     type: 'string',
     value: 'SOURCE',
@@ -63,6 +66,8 @@ export const INSTALL: Description<typeof FLAGS> = {
 export interface InstallOptions extends Options {
   readonly kubeconfig: string | undefined
   readonly context: string | undefined
+  /** Where the user is. */
+  readonly folder: string
 }
 
 /** Relative paths count from `folder`, where the user is. @throws UsageError */
@@ -78,8 +83,9 @@ function readOptions({ values, positionals }: Given<typeof FLAGS>, folder: strin
   if (positionals.length > 0) throw new Error(`unexpected argument '${positionals[0]}'`)
   const { addresses = [], set = [], values: files = [], 'skip-check': skipped = [] } = values
   const entries = addresses.flatMap(list => list.split(',')).map(poolEntryOf)
+  const fileArgs = files.flatMap(file => ['--values', resolve(folder, file)])
   const valueArgs = [
-    ...files.flatMap(file => ['--values', resolve(folder, file)]),
+    ...fileArgs,
     ...set.flatMap(value => ['--set', value]),
     ...(entries.length > 0 ? ['--set', `addresses={${entries.join()}}`] : []),
   ]
@@ -87,6 +93,8 @@ function readOptions({ values, positionals }: Given<typeof FLAGS>, folder: strin
     throw new Error('--images-only installs nothing, so it takes no --switch, --addresses, --set or --values')
   return {
     valueArgs,
+    fileArgs,
+    folder,
     hasAddresses: valueArgs.some(arg => /(^|,)addresses[=[]/.test(arg)),
     wantsSwitch: values.switch ?? false,
     isImagesOnly: values['images-only'] ?? false,

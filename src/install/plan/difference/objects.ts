@@ -3,7 +3,9 @@ import { SECRET } from '../../../control/configure/index.ts'
 import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import { type Finding, warning } from '../../finding.ts'
 import { isSameObject, titleOf, type Workload } from '../../objects.ts'
-import { isRolling, isWorkload } from '../../running.ts'
+import { isComponent, isRolling, isWorkload, type Running } from '../../running.ts'
+import { AGENT } from '../high-availability.ts'
+import { placementOf } from '../keep.ts'
 import type { Trial } from '../observation.ts'
 import { type UnmetField, unmetFields } from './fields.ts'
 
@@ -80,4 +82,30 @@ export function* checkEdits({ objects, live, former }: Trial): Iterable<Finding>
     if (edits.length > 0)
       yield warning([`${titleOf(wanted)} loses these edits, unless you give them as values:`, ...edits].join('\n  '))
   }
+}
+
+/** Helm leaves a field that its manifests do not have, so such an edit outlasts every run. */
+export function checkAddedPlacement({ objects, live, former }: Trial): Finding[] {
+  return live.filter(isWorkload).flatMap(actual => {
+    const manifests = [objects, former].flatMap(some => counterpartIn(some, actual) ?? [])
+    return warningOnPlacement(actual, manifests, 'the chart')
+  })
+}
+
+/** Manifests keep their placement, and the node agent must run where the speakers do. */
+export function checkAgentPlacement({ main, workloads }: Running): Finding[] {
+  const agent = workloads.find(workload => isComponent(workload, AGENT))
+  return agent ? warningOnPlacement(agent, [main], 'the speakers') : []
+}
+
+/** Names the fields of the placement that none of the `references` has. */
+function warningOnPlacement(actual: Workload, references: readonly KubeObject[], source: string): Finding[] {
+  const placement = { metadata: { name: '' }, spec: { template: { spec: placementOf(actual) } } }
+  const [first = [], ...others] = references.map(reference =>
+    unmetFields(placement, reference).flatMap(({ path, isMissing }) => (isMissing ? path : [])),
+  )
+  const added = first.filter(path => others.every(paths => paths.includes(path)))
+  if (added.length === 0) return []
+  const title = `${titleOf(actual)} keeps these fields, which decide where its Pods run, and are not from ${source}:`
+  return [warning([title, ...added.map(path => path.replace('spec.template.spec.', ''))].join('\n  '))]
 }

@@ -1,92 +1,92 @@
-/** A kustomization that turns a file of the release into the objects that this command would apply. */
-import { type Fields, isFields } from '../../../core/collections/fields.ts'
-import type { KubeObject } from '../../../core/kubernetes/object.ts'
-import { isSameObject } from '../../objects.ts'
-import { yamlLines } from './yaml-lines.ts'
+/** The file that takes the place of upstream's manifests, and the lines that put it there. The user's patches stay. */
+import {
+  CONTROLLER_CLASS,
+  SMALL_CPU_REQUEST,
+  SPEAKER_CLASS,
+  withClassAndRequest,
+} from '../../../control/operator/index.ts'
+import { containerOf } from '../../../inspect/source/index.ts'
+import { type DeployedImages, IMAGES, PULL_SECRET } from '../../images.ts'
+import { isSameObject, type Workload } from '../../objects.ts'
+import type { Product } from '../../request.ts'
+import { hasOurPods, isWorkload, podOf, type Running } from '../../running.ts'
+import { runningImages, runningVersion } from '../difference/version.ts'
+import { AGENT, extrasFor, flagNameOf } from '../high-availability.ts'
+import { keepPlacement } from '../keep.ts'
+import type { ManifestProposal } from '../manifest-change.ts'
+import { isOurProgram, setImages, withFlags } from '../manifests.ts'
+import type { Situation } from '../observation.ts'
+import { diffLines, yamlOf } from './diff.ts'
 
-export interface ManifestChange {
-  /** Such as `native`. */
-  readonly flavour: string
-  /** The objects of that flavour's file. */
-  readonly base: readonly KubeObject[]
-  readonly wanted: readonly KubeObject[]
-  /** The entries that lead the file's images to a mirror. */
-  readonly images: readonly object[] | undefined
+export const MANIFEST_FILE = 'metallb-ts.yaml'
+
+const argsOf = (workload: Workload) => containerOf(podOf(workload))!.args ?? []
+
+/** Our manifests for this cluster. They have no setting of the running Pods that a patch of the user's supplies. */
+export function fileObjects(product: Product, running: Running, change: ManifestProposal, images: DeployedImages) {
+  const { objects: added, args } = extrasFor(product, change.appliedValues)
+  const objects = [...product.manifests(running.bgpMode), ...added]
+  const withPatches = change.objectsWith(images).filter(isWorkload)
+  for (const ours of objects.filter(isWorkload).filter(({ metadata }) => isOurProgram(metadata.name))) {
+    const { name } = ours.metadata
+    const patched = withPatches.find(workload => isSameObject(workload, ours))!
+    const { priorityClassName = '', imagePullSecrets = [] } = patched.spec.template.spec
+    // No patch names the node agent yet, and it must run where the speakers do.
+    if (name === AGENT) keepPlacement(ours, running.main)
+    else {
+      const { flags } = change.appliedValues[name as 'controller' | 'speaker'] ?? {}
+      containerOf(podOf(ours))!.args = withFlags([...argsOf(ours), ...(args[name] ?? [])], flags)
+    }
+    // The plan has chosen our class only where the nodes have room for the request.
+    const hasOurClass = [CONTROLLER_CLASS, SPEAKER_CLASS].includes(priorityClassName)
+    const hasRequest = hasOurClass && containerOf(podOf(patched))?.resources?.requests?.cpu !== undefined
+    const own = hasOurClass || name === AGENT ? { priorityClassName } : {}
+    ours.spec.template = withClassAndRequest(ours.spec.template, name, own, hasRequest ? SMALL_CPU_REQUEST : undefined)
+    setImages(ours, images, imagePullSecrets.find(secret => secret.name === PULL_SECRET)?.name)
+  }
+  return objects
 }
 
-/** No file of a release has high availability together with FRR. */
-const ADDED_FILE = 'high-availability.yaml'
+/** What upstream's releases 0.13 to 0.16 pass to their controller and speaker. */
+const UPSTREAM_ARGS = /^--port=(7472|9120) --log-level=info( --tls-min-version=VersionTLS12)?$/
 
-/** The release's file names the images. */
-const FIELDS_OF_IMAGES = ['image', 'imagePullPolicy']
-/** What the API server adds to a workload. These patterns match `path=value`. */
-const SERVER_DEFAULTS = [
-  /\.updateStrategy\.(type=RollingUpdate|rollingUpdate\.(maxSurge=0|maxUnavailable=1))$/,
-  /\.fieldRef\.apiVersion=v1$/,
-  /Probe\.(periodSeconds=10|timeoutSeconds=1|failureThreshold=3)$/,
-]
-
-export function kustomizationLines({ flavour, base, wanted, images }: ManifestChange, version: string): string[] {
-  const file = `metallb-${flavour}.yaml`
-  const added = wanted.filter(object => !base.some(one => isSameObject(one, object)))
-  const patches = base.flatMap(object => {
-    const counterpart = wanted.find(one => isSameObject(one, object))
-    const fields = counterpart ? differenceOf(object, counterpart, '') : { $patch: 'delete' }
-    return fields ? { patch: `${yamlLines(patchOf(object, fields)).join('\n')}\n` } : []
+/** Paragraphs. `file` has the objects of the written file. */
+export function kustomizationLines({ running, typedValues }: Situation, file: readonly Workload[]): string[][] {
+  const { bgpMode, workloads } = running!
+  const isSwitch = !hasOurPods(running!)
+  const patches = file.flatMap(ours => {
+    const { name } = ours.metadata
+    const live = workloads.find(workload => isSameObject(workload, ours))
+    if (live === undefined || !IMAGES.includes(name)) return []
+    // A patch that sets the arguments replaces the whole list, so ours must be added after it.
+    const ownNames = ['--log-level', ...argsOf(live).map(flagNameOf)]
+    const isMissing = (arg: string) =>
+      arg.startsWith('--port=') ? !argsOf(live).includes(arg) : !ownNames.includes(flagNameOf(arg))
+    const missing = isSwitch && !UPSTREAM_ARGS.test(argsOf(live).join(' ')) ? argsOf(ours).filter(isMissing) : []
+    const args = withFlags(missing, typedValues[name as 'controller' | 'speaker']?.flags)
+    const path = '/spec/template/spec/containers/0/args/-'
+    const patch = args.map(value => `- { op: add, path: ${path}, value: ${JSON.stringify(value)} }\n`).join('')
+    return args.length > 0 ? { target: { kind: ours.kind, name }, patch } : []
   })
-  const kustomization = {
-    resources: added.length > 0 ? [file, ADDED_FILE] : [file],
-    images,
-    patches: patches.length > 0 ? patches : undefined,
+  const release = `https://raw.githubusercontent.com/metallb/metallb/v${runningVersion(running!)}`
+  const entries = {
+    before: { resources: [`${release}/config/manifests/metallb-${bgpMode}.yaml`] },
+    after: { resources: [MANIFEST_FILE] },
   }
+  const renamesImages = runningImages(running!).registry !== 'quay.io/metallb'
   return [
-    `# In kustomization.yaml, in place of MetalLB's present manifests. Save ${file} of release ${version} beside it.`,
-    ...(patches.length > 0 ? ['# Keep your own patches, and add these after them.'] : []),
-    ...yamlLines(kustomization),
-    ...(added.length > 0 ? ['---', `# Save these objects as ${ADDED_FILE}:`] : []),
-    ...added.flatMap((object, index) => [...(index > 0 ? ['---'] : []), ...yamlLines(object)]),
+    [
+      `Copy ${MANIFEST_FILE} beside your kustomization.yaml${isSwitch ? '.' : ", over MetalLB's present manifests."}`,
+      ...(isSwitch ? ["Your patches go on applying. If you have edited upstream's file, make patches of that."] : []),
+      ...(renamesImages
+        ? ['Remove the entries for the controller and the speaker under images, if there are any.']
+        : []),
+    ],
+    isSwitch
+      ? diffLines("In kustomization.yaml. Your entry for upstream's manifests may read otherwise:", entries)
+      : [],
+    patches.length > 0 ? diffLines('After your own patches:', { before: { patches: null }, after: { patches } }) : [],
   ]
 }
 
-function patchOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject, fields: Fields): Fields {
-  const { metadata, ...others } = fields
-  return { apiVersion, kind, metadata: { name, namespace, ...(metadata as Fields) }, ...others }
-}
-
-/** A strategic merge patch, in which null removes a field. Undefined if there is no difference. */
-function differenceOf(base: object, wanted: object, path: string): Fields | undefined {
-  const [before, after] = [base as Fields, wanted as Fields]
-  const names = [...new Set([...Object.keys(after), ...Object.keys(before)])]
-  const changes = names
-    .filter(name => !FIELDS_OF_IMAGES.includes(name))
-    .map(name => [name, changeOf(before[name], after[name], `${path}.${name}`)])
-    .filter(([, change]) => change !== undefined)
-  return changes.length > 0 ? Object.fromEntries(changes) : undefined
-}
-
-function changeOf(before: unknown, after: unknown, path: string): unknown {
-  if (after === undefined) return before === undefined ? undefined : null
-  if (isFields(after)) return differenceOf(isFields(before) ? before : {}, after, path)
-  if (isListOfNamed(after)) return changedItems(isListOfNamed(before) ? before : [], after, path)
-  if (Array.isArray(after)) return haveSameItems(Array.isArray(before) ? before : [], after) ? undefined : after
-  const isDefault = before === undefined && SERVER_DEFAULTS.some(pattern => pattern.test(`${path}=${after}`))
-  return before === after || isDefault ? undefined : after
-}
-
-const isListOfNamed = (value: unknown): value is Fields[] =>
-  Array.isArray(value) && value.length > 0 && value.every(item => isFields(item) && 'name' in item)
-
-/** Kustomize merges containers, variables and pull secrets by their names. This command removes none of them. */
-function changedItems(before: readonly Fields[], after: readonly Fields[], path: string): Fields[] | undefined {
-  const changed = after.flatMap(item => {
-    const fields = differenceOf(before.find(({ name }) => name === item.name) ?? {}, item, path)
-    return fields ? { name: item.name, ...fields } : []
-  })
-  return changed.length > 0 ? changed : undefined
-}
-
-/** Flags and tolerations mean the same in any order. */
-function haveSameItems(before: readonly unknown[], after: readonly unknown[]): boolean {
-  const isIn = (list: readonly unknown[], item: unknown) => list.some(one => changeOf(one, item, '') === undefined)
-  return before.every(item => isIn(after, item)) && after.every(item => isIn(before, item))
-}
+export const fileText = (objects: readonly object[]): string => objects.map(yamlOf).join('---\n')

@@ -2,9 +2,10 @@
 import { seeDocs } from '../../../core/text/manual.ts'
 import { containerOf } from '../../../inspect/source/index.ts'
 import { IMAGES, referencesOf } from '../../images.ts'
-import type { Workload } from '../../objects.ts'
+import { containersOf, type Workload } from '../../objects.ts'
 import { isFromChart, podOf, type Running } from '../../running.ts'
 import type { Tool } from '../observation.ts'
+import { yamlOf } from './diff.ts'
 
 const GUIDE = seeDocs('docs/guide/switch.md#replace-only-the-images')
 
@@ -28,10 +29,9 @@ export function adviceFor(running: Running, images: Images, tool?: Tool): Advice
     ? [`The Pods of this release cannot run our images, so these lines also move to upstream's ${SUITABLE_RELEASE}.`]
     : []
   const version = isTooOld ? SUITABLE_RELEASE : undefined
-  if (tool === 'Talos') return { remarks, yaml: forTalos(kustomization(running, images, version, 'present.yaml')) }
   if (tool === 'k0s') return { remarks, yaml: forK0s(running, images, version) }
   const yaml = isFromChart(running)
-    ? forChart(images, version)
+    ? forChart(running, images, version)
     : [`# In the kustomization: ${GUIDE}`, ...kustomization(running, images, version)]
   return { remarks, yaml }
 }
@@ -60,56 +60,59 @@ export function forOperator(images: Images): string[] {
   ]
 }
 
-function imageValues(images: Images): string[] {
-  return IMAGES.map(name => `${name}: { image: { repository: ${images.registry}/${name}, tag: ${images.tag} } }`)
+/** Imported images are in no registry, so a Pod that always pulls them would never start. */
+function containersThatAlwaysPull(workload: Workload) {
+  const own = containerOf(podOf(workload))?.image
+  const isReplaced = IMAGES.some(name => own?.includes(`/${name}:`))
+  return containersOf(podOf(workload)).filter(
+    one => isReplaced && one.image === own && one.imagePullPolicy === 'Always',
+  )
 }
 
-function forChart(images: Images, version: string | undefined): string[] {
+function imageValues({ workloads }: Running, { registry, tag }: Images): string[] {
+  const policy = workloads.flatMap(containersThatAlwaysPull).length > 0 ? ', pullPolicy: IfNotPresent' : ''
+  return IMAGES.map(name => `${name}: { image: { repository: ${registry}/${name}, tag: ${tag}${policy} } }`)
+}
+
+function pullPolicyPatch(workload: Workload) {
+  const { kind, metadata, spec } = workload
+  const mended = (list: readonly { name: string }[] = []) => {
+    const names = containersThatAlwaysPull(workload).filter(one => list.some(({ name }) => name === one.name))
+    return names.length > 0 ? names.map(({ name }) => ({ name, imagePullPolicy: 'IfNotPresent' })) : undefined
+  }
+  const { containers, initContainers } = spec.template.spec
+  const template = { spec: { containers: mended(containers), initContainers: mended(initContainers) } }
+  const { name, namespace } = metadata
+  return { patch: yamlOf({ apiVersion: 'apps/v1', kind, metadata: { name, namespace }, spec: { template } }) }
+}
+
+function forChart(running: Running, images: Images, version: string | undefined): string[] {
   const upgrade = version ? ["# The chart's version:", `version: ${version}`, '---'] : []
   return [
     ...upgrade,
     `# In the chart's values, or under metallb in those of a parent chart: ${GUIDE}`,
-    ...imageValues(images),
+    ...imageValues(running, images),
   ]
 }
 
-function forK0s({ release }: Running, images: Images, version: string | undefined): string[] {
-  const entry = [...(version ? [`version: ${version}`] : []), 'values: |', ...indented(2, imageValues(images))]
+function forK0s(running: Running, images: Images, version: string | undefined): string[] {
+  const { release } = running
+  const entry = [...(version ? [`version: ${version}`] : []), 'values: |', ...indented(2, imageValues(running, images))]
   return ['spec:', '  extensions:', '    helm:', '      charts:', `        - name: ${release}`, ...indented(10, entry)]
 }
 
-/** `present` names the user's manifests, if no kustomization has them yet. */
-function kustomization(running: Running, images: Images, version: string | undefined, present?: string): string[] {
+function kustomization(running: Running, images: Images, version: string | undefined): string[] {
   const file = `config/manifests/metallb-${running.bgpMode}.yaml`
-  const resource = version ? `https://raw.githubusercontent.com/metallb/metallb/v${version}/${file}` : present
+  const resource = version ? `https://raw.githubusercontent.com/metallb/metallb/v${version}/${file}` : undefined
   const former = version ? 'quay.io/metallb' : containerOf(podOf(running.main))?.image?.replace(/\/[^/]*$/, '')
+  const patches = running.workloads.filter(one => containersThatAlwaysPull(one).length > 0).map(pullPolicyPatch)
   return [
-    ...(version ? ["# In place of upstream's present manifests. Make your own changes to them again."] : []),
-    ...(resource ? [`resources: [${resource}]`] : []),
+    ...(resource ? ["# In resources, in place of upstream's present manifests:", `resources: [${resource}]`] : []),
     'images:',
     ...IMAGES.map(
       name => `  - { name: ${former}/${name}, newName: ${images.registry}/${name}, newTag: ${images.tag} }`,
     ),
-  ]
-}
-
-/** Talos takes only finished manifests. It changes objects that exist only in `talosctl upgrade-k8s`. */
-export const TALOS_ENTRY: readonly string[] = [
-  "# On each control plane node, replace MetalLB's entry in extraManifests or inlineManifests by this one.",
-  '# Then run talosctl upgrade-k8s --to with the version of Kubernetes that runs now.',
-  'cluster:',
-  '  inlineManifests:',
-  '    - name: metallb',
-  '      contents: |',
-  '        # the output of kubectl kustomize, or of helm template',
-]
-
-function forTalos(kustomizationLines: readonly string[]): string[] {
-  return [
-    "# Save this as kustomization.yaml, and MetalLB's manifests of the machine configuration as present.yaml.",
-    ...kustomizationLines,
-    '---',
-    ...TALOS_ENTRY,
+    ...(patches.length > 0 ? ['# After your own patches:', yamlOf({ patches }).trimEnd()] : []),
   ]
 }
 

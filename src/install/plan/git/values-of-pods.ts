@@ -2,7 +2,7 @@
 import { containerOf, isFlagOn, settingOf } from '../../../inspect/source/index.ts'
 import type { Workload } from '../../objects.ts'
 import { hasOurPods, isComponent, isFromChart, podOf, type Running } from '../../running.ts'
-import type { Values } from '../../values.ts'
+import { type Setting, type Values, withSettings } from '../../values.ts'
 import { AGENT_OPTIONS } from '../high-availability.ts'
 import { DETECTION_FLAG } from '../switch.ts'
 
@@ -10,19 +10,21 @@ export function valuesOfPods(running: Running): Values {
   const [controller, speaker] = (['controller', 'speaker'] as const).map(component =>
     running.workloads.find(workload => isComponent(workload, component)),
   )
-  const protections = hasOurPods(running) ? protectionsOf(controller, speaker) : {}
-  return isFromChart(running) ? { ...chartValuesOf(running, controller, speaker), ...protections } : protections
+  const values = isFromChart(running) ? chartValuesOf(running, controller, speaker) : {}
+  return hasOurPods(running) ? withSettings(values, protectionsOf(controller, speaker)) : values
 }
 
 const flagOf = (workload: Workload | undefined, name: string) => workload && settingOf(podOf(workload), name)
 
 /** The options that differ from what highAvailability gives are false. */
-function protectionsOf(controller: Workload | undefined, speaker: Workload | undefined): Values {
+function protectionsOf(controller: Workload | undefined, speaker: Workload | undefined): Setting[] {
   const has = (flag: string) => flagOf(speaker, flag.replace('--', '')) !== undefined
   const removesEndpoints = isFlagOn(controller && podOf(controller), 'fast-endpoint-removal')
   const highAvailability = removesEndpoints || Object.values(AGENT_OPTIONS).some(has)
   const missing = Object.entries(AGENT_OPTIONS).filter(([, flag]) => highAvailability && !has(flag))
-  return { highAvailability, ...Object.fromEntries(missing.map(([option]) => [option, { enabled: false }])) }
+  const turnedOff = missing.map(([option]) => `${option}.enabled`)
+  if (flagOf(controller, 'no-fail-back') === 'false') turnedOff.push('controller.flags.no-fail-back')
+  return [['highAvailability', highAvailability], ...turnedOff.map((path): Setting => [path, false])]
 }
 
 /** Only those that the checks and the trial depend on. */
@@ -32,7 +34,6 @@ function chartValuesOf(running: Running, controller: Workload | undefined, speak
   const variableOf = (name: string) => settingOf(pod, undefined, name)
   const frrK8sNamespace = variableOf('FRRK8S_NAMESPACE')
   const detection = flagOf(speaker, DETECTION_FLAG)
-  const failsBack = flagOf(controller, 'no-fail-back') === 'false'
   // Upstream's default mode has changed between releases, so a switch does not count on a value for the mode.
   const isOurs = hasOurPods(running)
   const values = {
@@ -48,7 +49,6 @@ function chartValuesOf(running: Running, controller: Workload | undefined, speak
     controller: {
       ...podValuesOf(controller),
       replicas: isOurs ? controller?.spec.replicas : undefined,
-      flags: { 'no-fail-back': failsBack ? false : undefined },
     },
     speaker: {
       ...podValuesOf(speaker),

@@ -6,7 +6,7 @@ import { parse } from 'yaml'
 import { printedImages } from '../../../framework/deploy/printed-change.ts'
 import { kubectl } from '../../../framework/kubernetes/cluster.ts'
 import { mustDeploy } from '../deploy-command.ts'
-import { type Mark, markForFlux, markForK0s, markForTalos } from './marks.ts'
+import { type Mark, markForFlux, markForK0s } from './marks.ts'
 import { hasGoodStatusAfterGrant, runsOurs, servesNoPlainMetrics, servesPlainMetrics } from './pods.ts'
 import { refusalOf } from './switch.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
@@ -16,7 +16,6 @@ import type { Upstream } from './upstream.ts'
 interface Advice {
   readonly version?: string
   readonly resources?: readonly string[]
-  readonly cluster?: { readonly inlineManifests: readonly { readonly name: string }[] }
   readonly spec?: { extensions: { helm: { charts: { name: string; version?: string; values: string }[] } } }
 }
 
@@ -31,18 +30,9 @@ export const FLUX: Manager = {
   name: 'Flux',
   mark: markForFlux,
   reconcile: async (upstream, advice) => {
-    if (upstream.row.source === 'manifests') return applyKustomization(upstream, advice[0], [])
+    if (upstream.row.source === 'manifests') return applyKustomization(upstream, advice[0])
     const { version, ...values } = Object.assign({}, ...advice)
     await upstream.helmUpgrade(version, values)
-  },
-}
-
-export const TALOS: Manager = {
-  name: 'Talos',
-  mark: markForTalos,
-  reconcile: async (upstream, [kustomization, machineConfig]) => {
-    if (kustomization) assert.equal(machineConfig?.cluster?.inlineManifests.length, 1)
-    await applyKustomization(upstream, kustomization, ['--server-side', '--force-conflicts'])
   },
 }
 
@@ -94,11 +84,11 @@ async function adviceFor(t: TestContext, { name }: Manager): Promise<Advice[]> {
   return printedImages(refusal).map(document => parse(document.replaceAll('TAG', tag)))
 }
 
-async function applyKustomization(upstream: Upstream, advice: Advice | undefined, flags: string[]): Promise<void> {
+async function applyKustomization(upstream: Upstream, advice: Advice | undefined): Promise<void> {
   const build = () => kubectl('kustomize', upstream.folder)
   const former = await build()
   // The nodes reach no URL, so the file of that release stands in for it.
   const [, version] = /\/metallb\/v([\d.]+)\//.exec(advice?.resources?.[0] ?? '') ?? []
   upstream.write('kustomization.yaml', { ...advice, resources: [basename(upstream.filesOf(version))] })
-  await upstream.applyAndPrune(former, await build(), flags)
+  await upstream.applyAndPrune(former, await build(), [])
 }

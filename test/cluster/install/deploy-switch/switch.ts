@@ -1,10 +1,11 @@
 /** `npm run deploy -- --switch`, and the commands that it prints. */
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
-import { kubectl, shell } from '../../../framework/kubernetes/cluster.ts'
+import { eventually } from '../../../framework/eventually.ts'
+import { kubectl, node, plan, shell } from '../../../framework/kubernetes/cluster.ts'
 import { assertPageShows } from '../../shared/shown-output.ts'
 import { commandsAfter, deploy, mustDeploy } from '../deploy-command.ts'
-import { hasGoodStatus, runsOurs } from './pods.ts'
+import { runsOurs } from './pods.ts'
 import { nameOf, SHOWN_SWITCH } from './table.ts'
 import { servesNewService, underTraffic } from './traffic.ts'
 import { LOG_LEVEL, type Upstream } from './upstream.ts'
@@ -24,17 +25,21 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
   const names = await upstream.workloads('name')
 
   let output = ''
-  await underTraffic(t, 'to ours', async () => {
+  const switchOver = async () => {
     output = await mustDeploy(t, '--switch', ...args)
     await upstream.rolledOut()
-  })
+  }
+  const limits = upstream.row.source === 'chart' ? { maxLostInLayer2Ms: 0 } : {}
+  await underTraffic(t, 'to ours', switchOver, limits)
   assert.doesNotMatch(output, /loses these|gets back/)
   if (nameOf(upstream.row) === nameOf(SHOWN_SWITCH!)) assertPageShows(GUIDE, 'npm run deploy -- --switch', output)
   await runsOurs(upstream)
-  assert.equal(await upstream.workloads('name'), names)
+  assert.equal((await upstream.workloads('name')).replace(/\n.*return-path/, ''), names)
   const speaker = await speakerSpec(upstream)
   assert.match(speaker, new RegExp(`--log-level=${LOG_LEVEL}`))
-  assert.doesNotMatch(await specsOf(upstream), /no-fail-back|failure-detection-time/)
+  assert.match(output, /^- start DaemonSet \S*return-path: .*NET_ADMIN/m)
+  assert.match(speaker, /--keep-connections-port/)
+  await eventually(async () => assert.match(await tablesOfNodes(), /metallb-keep-connections/))
   assert.equal(/"METALLB_BGP_TYPE","value":"(.*?)"/.exec(speaker)?.[1] ?? 'native', upstream.row.mode)
   await servesNewService(upstream)
   await meanwhile?.(output)
@@ -47,8 +52,9 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
   }
   // The files of 0.16.1 have an older frr-k8s, so its Pods are replaced too. The speakers' rollout can begin on the
   // other node, which loses its routes when upstream's speaker starts there.
-  await underTraffic(t, 'back', goBack, { mayLoseRoute: upstream.row.mode === 'frr-k8s' })
+  await underTraffic(t, 'back', goBack, { ...limits, mayLoseRoute: upstream.row.mode === 'frr-k8s' })
   assert.equal(await upstream.installed(), before)
+  assert.doesNotMatch(await tablesOfNodes(), /metallb/)
   await servesNewService(upstream)
 }
 
@@ -57,17 +63,6 @@ export async function runAgain(t: TestContext, upstream: Upstream): Promise<void
   const before = await specsOf(upstream)
   assert.match(await mustDeploy(t), /^Nothing to do/m)
   assert.equal(await specsOf(upstream), before)
-}
-
-export async function turnOnHighAvailability(t: TestContext, upstream: Upstream, output: string): Promise<void> {
-  await underTraffic(t, 'to high availability', async () => {
-    t.diagnostic(await shell(`${commandsAfter('To turn on high availability', output)} --yes`))
-    await upstream.rolledOut()
-  })
-  const specs = await specsOf(upstream)
-  assert.match(specs, /--no-fail-back/)
-  assert.match(await upstream.workloads('name'), /daemonset.*return-path/)
-  await hasGoodStatus(upstream)
 }
 
 /** Runs the command, which must stop before any change. Returns all that it has printed. */
@@ -79,6 +74,11 @@ export async function refusalOf(...args: string[]): Promise<string> {
   assert.match(stderr, /Nothing in the cluster was changed/)
   assert.equal(await versions(), before)
   return stdout + stderr
+}
+
+async function tablesOfNodes(): Promise<string> {
+  const lists = await Promise.all(plan.nodes.map(({ name }) => node(name).exec(['nft', 'list', 'tables'])))
+  return lists.map(({ stdout }) => stdout).join('')
 }
 
 const specsOf = (upstream: Upstream): Promise<string> => upstream.workloads('jsonpath={.items[*].spec}')

@@ -3,10 +3,8 @@
 /** What each way does is in ways.ts. */
 export type Way =
   | 'Flux'
-  | 'Talos'
   | 'k0s'
   | '--switch'
-  | '--switch, then high availability'
   | '--switch beside a dead peer'
   | '--switch with an old webhook'
   | '--switch with consent to a loss'
@@ -39,7 +37,7 @@ export const ROWS: readonly Row[] = [
     source: 'chart',
     mode: 'frr',
     cluster: 'switch-charts',
-    ways: ['Flux', '--switch, then high availability'],
+    ways: ['Flux', '--switch'],
   },
   {
     version: '0.14.9',
@@ -62,14 +60,14 @@ export const ROWS: readonly Row[] = [
     source: 'manifests',
     mode: 'native',
     cluster: 'switch-manifests',
-    ways: ['Flux', '--switch, then high availability'],
+    ways: ['Flux', '--switch'],
   },
   {
     version: '0.15.2',
     source: 'manifests',
     mode: 'native',
     cluster: 'switch-manifests',
-    ways: ['Talos', 'refusal of an invalid peer', '--switch with consent to a loss'],
+    ways: ['refusal of an invalid peer', '--switch with consent to a loss'],
   },
   {
     version: '0.13.12',

@@ -5,20 +5,17 @@ import { addressesOf, apply, kubectl, metallbctl, plan, reach, shell } from '../
 import { until } from '../../../framework/until.ts'
 import { layer2Yaml, peerYaml, resourceYaml, serviceYaml } from '../../../framework/workloads/index.ts'
 import { mustDeploy } from '../deploy-command.ts'
-import { FLUX, followAdvice, K0S, TALOS } from './managed.ts'
+import { FLUX, followAdvice, K0S } from './managed.ts'
 import { hasGoodStatus } from './pods.ts'
-import { refusalOf, runAgain, switchAndUndo, turnOnHighAvailability } from './switch.ts'
+import { refusalOf, runAgain, switchAndUndo } from './switch.ts'
 import type { Way } from './table.ts'
 import { MAY_LOSE, underTraffic } from './traffic.ts'
 import type { Upstream } from './upstream.ts'
 
 export const WAYS: Readonly<Record<Way, (t: TestContext, upstream: Upstream) => Promise<void>>> = {
   Flux: (t, upstream) => followAdvice(t, upstream, FLUX),
-  Talos: (t, upstream) => followAdvice(t, upstream, TALOS),
   k0s: (t, upstream) => followAdvice(t, upstream, K0S),
   '--switch': switchAndRunAgain,
-  '--switch, then high availability': (t, upstream) =>
-    switchAndUndo(t, upstream, { meanwhile: output => turnOnHighAvailability(t, upstream, output) }),
   '--switch beside a dead peer': switchBesideDeadPeer,
   '--switch with an old webhook': switchWithOldWebhook,
   '--switch with consent to a loss': switchWithLoss,

@@ -1,7 +1,10 @@
 # The Application has its values as text, and no BGPPeer needs its FRR.
-args: --switch --set speaker.logLevel=debug
+args: --yes --switch --set speaker.logLevel=debug
 parts: [former-rendered, chart]
 objects:
   - kind: Application
     metadata: { name: lb, namespace: argocd }
-    spec: { sources: [{ ref: values }, { chart: metallb, helm: { values: 'speaker: {}' } }] }
+    spec:
+      sources:
+        - ref: other
+        - { chart: metallb, repoURL: 'https://metallb.github.io/metallb', targetRevision: 0.15.2, helm: { values: 'speaker: { logLevel: warn }' } }

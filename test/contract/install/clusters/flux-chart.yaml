@@ -1,5 +1,5 @@
-# The values were copied from upstream's chart, and this metallbctl knows no registry.
-args: --switch
+# The values were copied from upstream's chart, and this metallbctl has no images.
+args: --switch --registry registry.example.com/own --dry-run
 isOfClone: true
 parts: [former-release, chart]
 history:
@@ -7,6 +7,10 @@ history:
     status: deployed
     chart: metallb-0.15.2
     values: { speaker: { image: { repository: quay.io/metallb/speaker, tag: null } }, controller: { image: { tag: v0.15.2 } } }
+objects:
+  - kind: HelmRelease
+    metadata: { name: lb, namespace: flux-system }
+    spec: { chartRef: { kind: OCIRepository, name: metallb } }
 edits:
   DaemonSet speaker:
     - { op: add, path: /metadata/labels/helm.toolkit.fluxcd.io~1name, value: lb }

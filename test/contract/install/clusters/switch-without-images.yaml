@@ -1,4 +1,4 @@
-# No tool manages MetalLB, so the switch needs images, which this metallbctl does not know.
-args: --switch
+# This metallbctl knows no images, which a dry run does not need.
+args: --switch --dry-run
 isOfClone: true
 parts: [former]

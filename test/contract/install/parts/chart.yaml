@@ -15,6 +15,7 @@ rendered:
         metadata: { labels: *speaker }
         spec:
           hostNetwork: true
+          nodeSelector: { kubernetes.io/os: linux }
           tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists }]
           serviceAccountName: speaker
           priorityClassName: metallb-system-metallb-speaker
