@@ -32,12 +32,12 @@ const LISTED: readonly Part[] = [
   {
     name: 'forecast',
     sources: sources('src/inspect/status/forecast/*.ts'),
-    tests: tests('src/inspect/status/forecast/*'),
+    tests: tests('src/inspect/status/**/*'),
   },
   {
     name: 'git',
     sources: sources('src/install/plan/git/*.ts'),
-    tests: tests('src/install/plan/git/*', 'test/contract/install/command', 'test/contract/deploy/deploy-switch'),
+    tests: tests('src/install/plan/git/*', 'test/contract/install/*', 'test/contract/deploy/deploy-switch'),
   },
   {
     name: 'restores',

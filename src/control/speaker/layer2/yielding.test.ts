@@ -228,3 +228,48 @@ test('after ten answers of a node, all addresses that it has claimed are left to
   await pass(3000)
   assert.ok(MANY.every(ip => against(ip) === leftTo('node-c', ip)))
 })
+
+test('the answers of one node confirm no claim of another', async () => {
+  cutOff()
+  await pass(6000)
+  for (const ip of MANY.slice(0, 10)) answers(C, ip)
+  const claimedOnce = MANY.slice(10)
+  for (const ip of claimedOnce) claims.receive({ ip, mac: D, interface: 'eth0', count: 1 })
+  for (let step = 0; step < 30; step++) {
+    await pass(100)
+    assert.deepEqual(
+      claimedOnce.filter(ip => against(ip)),
+      [],
+    )
+  }
+  assert.equal(against(MANY[9]), leftTo('node-c', MANY[9]))
+})
+
+test('a speaker without the API server also yields an address that it has only just taken', async () => {
+  cutOff()
+  await pass(6000)
+  own.announcedForMs = 10
+  answers(C)
+  await pass(1000)
+  assert.equal(against(), leftTo('node-c'))
+})
+
+test('with its memberlist address back, one silent owner frees all addresses from the time without it', async () => {
+  cutOff()
+  await pass(6000)
+  own.hasLostAddress = true
+  interfaces.set()
+  const [first, second, later] = MANY as [string, string, string]
+  answers(C, first)
+  answers(D, second)
+  await pass(1000)
+  own.hasLostAddress = false
+  interfaces.set(anInterface('eth0'))
+  await pass(200)
+  answers(A, later)
+  await pass(3000)
+  assert.equal(against(second), leftTo('node-d', second))
+  answers(undefined, first)
+  while (against(first) !== undefined) await pass(100)
+  assert.deepEqual([against(second), against(later)], [undefined, leftTo('node-a', later)])
+})

@@ -19,6 +19,7 @@ import { type Forecast, forecastOf, rowsOf } from '../index.ts'
 import { readSolePods } from './pods.ts'
 
 const namespace = 'metallb-system'
+const SERVER = 'node-role.kubernetes.io/control-plane'
 const OPTIONS = { hash: sha256 }
 const NODES = ['n1', 'n2', 'n3']
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' }
@@ -166,11 +167,23 @@ const REMOVAL = { controller: ['--fast-endpoint-removal'], speaker: ['--failure-
 const SLOW = { speaker: ['--failure-detection-time=4s'] }
 const ONE_POD = { pods: ['n3'] }
 const IPVS = { learned: { dataPlane: { kind: 'ipvs', message: '' } } } as const
+const REPLACED = { learned: { dataPlane: { kind: 'replaced', message: '' } } } as const
 const ENDLESS = 'until the node returns'
 const byBgp = (spec: object, bfd?: string) => ({ ...LOCAL, bgp: { peer: spec, nodes: ['n2', 'n3'], bfd } })
+const otherRouter = (holdTime: string) => [
+  peer('spine', { myASN: 1, peerASN: 2, peerAddress: '198.51.100.253', holdTime }),
+  ...NODES.map(node => {
+    const status = { peer: '198.51.100.253', bgpStatus: 'Established', node }
+    return object('frrk8s.metallb.io/v1beta1', 'BGPSessionState', { name: `spine-${node}`, namespace }, { status })
+  }),
+]
 const sharingPods = (spec: object, nodes: string[]) => [service('other', undefined, spec), podsOn('other', nodes)]
+const BY_BFD = { bgp: { peer: { bfdProfile: 'slow' }, nodes: NODES, bfd: 'Up' } }
 const KEPT = { ...LOCAL, ...AGENTS }
 const withPort = (protocol: string, port: number) => ({ ...AGENTS, spec: { ports: [{ protocol, port }] } })
+const IN_RACK = { spec: { nodeSelector: { rack: 'a' } } }
+const nodeInRack = (fields: object) => object('v1', 'Node', { name: 'n4', labels: { rack: 'a' } }, fields)
+const NOT_READY = { type: 'Ready', status: 'Unknown' }
 const NO_HEARTBEATS = { check: 'heartbeats' as const, traffic: '', nodes: ['n2'], disables: [], message: '', fix: '' }
 
 /** `says` is matched against the cause and the remedy. */
@@ -193,6 +206,10 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['fast failover for all', { ...LOCAL, speaker: ['--fast-failover'] }, 'n2 all about 1 s', /; -$/],
   ['a detection time that the rule has too', { ...LOCAL, ...SLOW }, 'n2 all about 4 s', /another node; -$/],
   ['blocked heartbeats', { ...LOCAL, learned: { blockedChecks: [NO_HEARTBEATS] } }, 'n2 all not known', /heartbeats/],
+  ['heartbeats that are off', { ...LOCAL, speaker: ['--heartbeat-port=0'] }, 'n2 all not known', /no heartbeats/],
+  ['a majority of three', { ...KEPT, speaker: ['--require-majority'] }, 'n2 all about 1 s', /address moves/],
+  ['a longer time for all', { ...LOCAL, speaker: ['--failure-detection-time=6s'] }, 'n2 all about 6 s', /; remove --f/],
+  ['a replaced kube-proxy', { ...LOCAL, ...REPLACED }, 'n2 all about 4 s', /on node n2; -$/],
   ['no speaker that answers', { ...LOCAL, isQueried: false }, 'n2 all not known', /no speaker could be queried/],
   ['no memberlist', { memberlist: false }, `n2 all ${ENDLESS}`, /turn on memberlist$/],
   ['no memberlist in the Pods', { memberlist: false, isQueried: false }, `n2 all ${ENDLESS}`, /memberlist is off/],
@@ -214,6 +231,12 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['a Pod on one of two servers', { servers: ['n1', 'n3'] }, `n3 some ${ENDLESS}`, /control plane dies/],
   ['three servers', { servers: NODES }, 'n2 some about 65 s', /Kubernetes gives up/],
   ['a control plane outside', { servers: ['n9'], pods: NODES }, 'n1 some about 50 s', /on the node; turn/],
+  [
+    'a server that has only the label',
+    { servers: [], pods: ['n2', 'n4'], more: [object('v1', 'Node', { name: 'n4', labels: { [SERVER]: '' } })] },
+    `n4 some ${ENDLESS}`,
+    /control plane dies/,
+  ],
   ['no sign of the control plane', { servers: [] }, 'n2 some about 50 s', /not known: whether the control plane/],
   ['unready addresses', { ...REMOVAL, spec: { publishNotReadyAddresses: true } }, `n2 some ${ENDLESS}`, /publish/],
 
@@ -221,6 +244,12 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['node agents and a longer detection', { ...AGENTS, ...SLOW }, 'n2 all about 4 s', /moves.*; remove --failure/],
   ['node agents with IPVS', { agents: 'ipvs' }, 'n2 some about 50 s', /turn on highAvailability$/],
   ['IPVS and a Pod on the server', { ...IPVS, pods: NODES }, `n1 some ${ENDLESS}`, /control plane on 3 nodes$/],
+  [
+    'unread speakers and avoided Pods',
+    { ...AGENTS, ...BY_BFD, ...SLOW, isQueried: false },
+    'n2 some not known',
+    /avoid.*queried/,
+  ],
   ['node agents without a report', { agents: 'nothing' }, 'n2 some not known', /whether the node agents/],
   [
     'node agents and session affinity',
@@ -231,6 +260,13 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
 
   ['endpoint removal', REMOVAL, 'n2 some about 2 s', /controller removes its Pods there; turn on avoidDeadNodes$/],
   ['removal by one controller', { ...REMOVAL, controllers: ['n3'] }, 'n3 some about 50 s', /Kubernetes gives up/],
+  ['removal by two controllers', { ...REMOVAL, controllers: ['n2', 'n3'] }, 'n2 some about 2 s', /controller removes/],
+  [
+    'removal that writes the slices',
+    { ...REMOVAL, servers: NODES, controller: [...REMOVAL.controller, '--remove-backend-endpoints'] },
+    'n2 some about 2 s',
+    /controller removes/,
+  ],
   ['removal with one server', { ...REMOVAL, pods: NODES, controllers: NODES }, `n1 some ${ENDLESS}`, /control plane/],
   ['removal with three servers', { ...REMOVAL, servers: NODES }, 'n2 some about 15 s', /controller removes/],
   ['removal with two nodes', { ...REMOVAL, nodes: ['n2', 'n3'] }, 'n2 some about 50 s', /Kubernetes gives up/],
@@ -258,6 +294,18 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['no hold time', byBgp({ holdTime: '0s' }), `n2 some ${ENDLESS}`, /without a limit/],
   ['BFD', byBgp({ bfdProfile: 'slow' }, 'Up'), 'n2 some about 3 s', /until BFD notices; -$/],
   ['BFD that is down', byBgp({ bfdProfile: 'slow' }, 'Down'), 'n2 some about 90 s', /BFD is not up/],
+  [
+    'a second router that is slower',
+    { ...byBgp({ holdTime: '9s' }), more: otherRouter('30s') },
+    'n2 some about 30 s',
+    /router spine keeps/,
+  ],
+  [
+    'a second router that is faster',
+    { ...byBgp({ holdTime: '9s' }), more: otherRouter('3s') },
+    'n2 some about 9 s',
+    /router tor keeps/,
+  ],
   ['graceful restart', byBgp({ holdTime: '9s', enableGracefulRestart: true }), 'n2 some about 2 min', /restart/],
   [
     'unread sessions',
@@ -283,11 +331,45 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ],
   ['one Pod on the only server', { pods: ['n1'] }, `n1 all ${ENDLESS}`, /control plane dies too/],
   ['one Pod of a StatefulSet', { ...ONE_POD, solePod: { owner: 'StatefulSet' } }, `n3 all ${ENDLESS}`, /StatefulSet/],
+  ['one Pod of a DaemonSet', { ...ONE_POD, solePod: { owner: 'DaemonSet' } }, `n3 all ${ENDLESS}`, /DaemonSet/],
+  [
+    'one Pod that tolerates only other taints',
+    { ...ONE_POD, solePod: { spec: { tolerations: [{ key: 'gpu' }, { effect: 'NoSchedule', operator: 'Exists' }] } } },
+    'n3 all until its Pod runs elsewhere, about 50 s',
+    /no Pod on another node/,
+  ],
+  [
+    'one Pod that fits on one other node',
+    { ...ONE_POD, solePod: IN_RACK, more: [nodeInRack({})] },
+    'n3 all until its Pod runs elsewhere, about 6 min',
+    /no Pod on another node/,
+  ],
+  [
+    'one Pod that fits only on a cordoned node',
+    { ...ONE_POD, solePod: IN_RACK, more: [nodeInRack({ spec: { unschedulable: true } })] },
+    `n3 all ${ENDLESS}`,
+    /fits on no other/,
+  ],
+  [
+    'one Pod that fits only on a node that is down',
+    { ...ONE_POD, solePod: IN_RACK, more: [nodeInRack({ status: { conditions: [NOT_READY] } })] },
+    `n3 all ${ENDLESS}`,
+    /fits on no other/,
+  ],
+  [
+    'one Pod beside one that is not ready',
+    {
+      ...ONE_POD,
+      more: [withMetadata(sliceOf('web', [{ nodeName: 'n2', conditions: { ready: false } }]), { name: 'b' })],
+    },
+    'n3 all until its Pod runs elsewhere, about 6 min',
+    /no Pod on another node/,
+  ],
   ['one Pod without an owner', { ...ONE_POD, solePod: { owner: '' } }, `n3 all ${ENDLESS}`, /no workload/],
   ['one pinned Pod', { ...ONE_POD, solePod: { spec: { nodeSelector: { name: 'n3' } } } }, `n3 all ${ENDLESS}`, /fits/],
   [
     'one Pod with a volume',
-    { ...ONE_POD, solePod: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] } } },
+    { ...ONE_POD, solePod: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }, { name: 'tmp' }] } } },
     'n3 all until its Pod runs elsewhere, not known',
     /volume/,
   ],
@@ -332,6 +414,11 @@ test('the summary counts the Services by their time, the longest first', () => {
   )
 })
 
+test('the summary names one Service in the singular, and says if there is none', () => {
+  assert.match(forecastWith({}).summary, /^1 Service loses new connections for about 50 s; applications/)
+  assert.equal(forecastWith({ cluster: { l2Statuses: [] } }).summary, 'no Service is announced')
+})
+
 test('a cluster of one node gets one sentence', () => {
   assert.deepEqual(forecastWith({ nodes: ['n2'] }), {
     summary: 'the cluster has only one node, so all Services fail until it returns',
@@ -349,7 +436,9 @@ test('without speakers another program announces, so nothing is known', () => {
 test('Pods are read only for Services without a second node, and for at most 100', async () => {
   const names = Array.from({ length: 150 }, (_, index) => `single-${index}`)
   const cluster = clusterWith({ more: names.flatMap(name => [service(name), podsOn(name, ['n3'])]) })
-  const kube = { list: async () => [{ metadata: { name: 'web-n3' } }] } as never
+  const list = async (_: unknown, { fieldSelector }: { fieldSelector: string }) =>
+    fieldSelector === 'metadata.name=web-n3' ? [{ metadata: { name: 'web-n3' } }] : []
+  const kube = { list } as never
   assert.deepEqual(
     [...(await readSolePods({ kube }, cluster)).keys()],
     names.slice(0, 100).map(name => `default/${name}`),
