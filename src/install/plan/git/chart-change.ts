@@ -8,7 +8,7 @@ import { type Setting, withSettings, withValue } from '../../values.ts'
 import type { HelmProposal } from '../helm-change.ts'
 import { AGENT } from '../high-availability.ts'
 import type { Observation } from '../observation.ts'
-import { onBothSides, sidesOf } from './diff.ts'
+import { isEmpty } from './diff.ts'
 import { chartLines, valuesInApplication } from './tools.ts'
 
 /** Paragraphs. */
@@ -42,13 +42,13 @@ export function chartChangeLines(
       if (pinned && (typed ?? pinned) === pinned) wanted = withValue(wanted, `${name}.image.${field}`, undefined)
     }
 
-  const hasValues = present === undefined || Object.keys(present).length > 0
-  const changes = Object.keys(wanted).length > 0 ? wanted : present
-  const values = sidesOf(hasValues ? present : undefined, changes, present !== undefined)
+  // If the values are not known, each map is taken to exist, because a second one would replace the user's.
+  const maps = JSON.stringify(wanted, (_, value) => (isFields(value) && !isEmpty(value) ? value : undefined))
+  const assumed = present === undefined ? maps && JSON.parse(maps) : isEmpty(present) ? undefined : present
   const lines = chartLines(manager!, running!, {
     repository: isNewRepository ? `${registry}/charts` : undefined,
     version: tag,
-    values: onBothSides(values, withoutPasswords),
+    values: { present: assumed, wanted: isEmpty(wanted) ? assumed : wanted },
     isPlainHttp: options.isPlainHttp,
   })
   const unread = [
@@ -70,10 +70,4 @@ function prioritySettings({ situation, trial }: Observation): Setting[] {
     return Boolean((requests?.cpu ?? limits?.cpu) !== undefined && workload.spec.template.spec.priorityClassName)
   })
   return [['speaker.prioritize', haveRequests]]
-}
-
-/** The lines may end in the log of a pipeline. */
-function withoutPasswords(values: unknown): unknown {
-  const hidden = (name: string, value: unknown) => (name === 'password' && !isFields(value) ? 'PASSWORD' : value)
-  return values && JSON.parse(JSON.stringify(values, hidden))
 }

@@ -1,7 +1,7 @@
 /** Shows a change of a user's file as lines to remove and lines to add. */
 import { diffArrays } from 'diff'
 import { stringify } from 'yaml'
-import { type Fields, isFields } from '../../../core/collections/fields.ts'
+import { isFields } from '../../../core/collections/fields.ts'
 
 /** Kubernetes reads YAML 1.1, in which `on` is true. Fields that are undefined are left out. */
 export function yamlOf(value: unknown): string {
@@ -14,50 +14,54 @@ export function yamlOf(value: unknown): string {
   })
 }
 
-/** The part of a file that changes. A field that is null only shows the place, and has other fields that stay. */
-export interface Sides<T = unknown> {
-  readonly before: T
-  readonly after: T
+/** A part of the user's file. `wanted` names only the fields to set, and those to remove as undefined. */
+export interface Edit {
+  readonly present: unknown
+  readonly wanted: unknown
+  /** Adds the fields around that part, which show its place in the file. */
+  readonly within?: (part: object | undefined) => object
+  /** The field whose YAML is text in the file. */
+  readonly textField?: string
 }
 
-export const onBothSides = ({ before, after }: Sides, wrap: (side: unknown) => unknown): Sides => ({
-  before: wrap(before),
-  after: wrap(after),
-})
-
-/** The title, and the lines with their signs. None if nothing changes. The field `textField` has its YAML as text. */
-export function diffLines(title: string, { before, after }: Sides, textField?: string): string[] {
-  const linesOf = (side: unknown) =>
-    (side ? yamlOf(side).trimEnd().split('\n') : [])
-      .map(line => line.trimEnd())
-      .map(line => (line.trim() === `${textField}:` ? `${line} |` : line))
-  const parts = diffArrays(linesOf(before), linesOf(after))
-  if (!parts.some(({ added, removed }) => added || removed)) return []
-  const signOf = ({ added, removed }: (typeof parts)[number]) => (added ? '+' : removed ? '-' : ' ')
-  return [`# ${title}`, ...parts.flatMap(part => part.value.map(line => signOf(part) + line))]
+/** The title, and the lines with their signs. There are none if nothing changes. */
+export function diffLines(title: string, { present, wanted, within, textField }: Edit): string[] {
+  const sides = changedParts(present, wanted)
+  if (sides === undefined) return []
+  const [before = [], after = []] = sides.map(side => {
+    const document = within ? within(isFields(side) ? side : undefined) : side
+    const lines = document ? yamlOf(withoutPasswords(document)).trimEnd().split('\n') : []
+    return lines.map(line => (line.trim() === `${textField}:` ? `${line.trimEnd()} |` : line.trimEnd()))
+  })
+  const signed = diffArrays(before, after).flatMap(({ added, removed, value }) =>
+    value.map(line => (added ? '+' : removed ? '-' : ' ') + line),
+  )
+  return [`# ${title}`, ...signed]
 }
 
-/**
- * What `wanted` changes in `present`. A field of `wanted` that is undefined is removed. If the present value is not
- * known, each map is taken to exist, because a second one of the same name would replace the user's.
- */
-export function sidesOf(present: unknown, wanted: unknown, isKnown = true): Sides {
-  if (!isFields(wanted) || isEmpty(wanted) || (isKnown && !isFields(present))) {
-    const isSame = JSON.stringify(present) === JSON.stringify(wanted)
-    return isSame ? { before: undefined, after: undefined } : { before: present, after: wanted }
-  }
+/** The fields that change, before and after. A map that is null only shows the place: its other fields stay. */
+function changedParts(present: unknown, wanted: unknown): [unknown, unknown] | undefined {
+  if (!isFields(wanted) || isEmpty(wanted))
+    return JSON.stringify(present) === JSON.stringify(wanted) ? undefined : [present, wanted]
   const fields = isFields(present) ? present : {}
   const before: Record<string, unknown> = {}
   const after: Record<string, unknown> = {}
   for (const [name, value] of Object.entries(wanted)) {
-    const inner = sidesOf(fields[name], value, isKnown)
-    if (inner.before !== undefined) before[name] = inner.before
-    if (inner.after !== undefined) after[name] = inner.after
+    const [old, next] = changedParts(fields[name], value) ?? []
+    if (old !== undefined) before[name] = old
+    if (next !== undefined) after[name] = next
   }
-  if (isEmpty(before) && isEmpty(after)) return { before: undefined, after: undefined }
+  if (isEmpty(before) && isEmpty(after)) return undefined
+  if (isEmpty(before)) return [isFields(present) ? null : present, after]
   // A map that loses all its fields goes too. YAML would read it as null, with which Helm drops the chart's defaults.
-  const place = Object.keys(fields).every(name => name in before) ? undefined : null
-  return { before: isEmpty(before) ? null : before, after: isEmpty(after) ? place : after }
+  const hasOtherFields = Object.keys(fields).some(name => !(name in before))
+  return [before, isEmpty(after) ? (hasOtherFields ? null : undefined) : after]
 }
 
-const isEmpty = (fields: Fields) => Object.keys(fields).length === 0
+export const isEmpty = (fields: object): boolean => Object.keys(fields).length === 0
+
+/** The lines may end in the log of a pipeline. */
+function withoutPasswords(document: unknown): unknown {
+  const hidden = (name: string, value: unknown) => (name === 'password' && !isFields(value) ? 'PASSWORD' : value)
+  return JSON.parse(JSON.stringify(document, hidden))
+}

@@ -70,8 +70,8 @@ export function kustomizationLines({ running, typedValues }: Situation, file: re
   })
   const release = `https://raw.githubusercontent.com/metallb/metallb/v${runningVersion(running!)}`
   const entries = {
-    before: { resources: [`${release}/config/manifests/metallb-${bgpMode}.yaml`] },
-    after: { resources: [MANIFEST_FILE] },
+    present: { resources: [`${release}/config/manifests/metallb-${bgpMode}.yaml`] },
+    wanted: { resources: [MANIFEST_FILE] },
   }
   const renamesImages = runningImages(running!).registry !== 'quay.io/metallb'
   return [
@@ -85,7 +85,7 @@ export function kustomizationLines({ running, typedValues }: Situation, file: re
     isSwitch
       ? diffLines("In kustomization.yaml. Your entry for upstream's manifests may read otherwise:", entries)
       : [],
-    patches.length > 0 ? diffLines('After your own patches:', { before: { patches: null }, after: { patches } }) : [],
+    patches.length > 0 ? diffLines('After your own patches:', { present: { patches: null }, wanted: { patches } }) : [],
   ]
 }
 

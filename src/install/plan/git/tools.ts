@@ -5,13 +5,13 @@ import type { Values } from '../../values.ts'
 import { runningImages, runningVersion } from '../difference/version.ts'
 import type { ArgoApplication, ArgoSource, FluxRelease, K0sChart, K3sChart } from '../managers.ts'
 import type { Manager } from '../observation.ts'
-import { diffLines, onBothSides, type Sides, sidesOf } from './diff.ts'
+import { diffLines, type Edit } from './diff.ts'
 
 export interface ChartChange {
   /** Such as `registry.example.com/lb/charts`. Undefined if the tool takes our chart from there already. */
   readonly repository: string | undefined
   readonly version: string
-  readonly values: Sides
+  readonly values: Edit
   readonly isPlainHttp: boolean
 }
 
@@ -64,128 +64,107 @@ export function valuesInApplication({ tool, object }: Manager): Values | undefin
 /** Argo CD ignores `values` beside `valuesObject`, so the lines use the one that the Application has. */
 function forArgoCd(application: ArgoApplication | undefined, running: Running, change: ChartChange): string[][] {
   const guessed = presentChartOf(running)
-  const present: ArgoSource | undefined = application
+  const source: ArgoSource | undefined = application
     ? chartSourceOf(application)
     : { chart: CHART, repoURL: guessed.repository, targetRevision: guessed.version, helm: { valuesObject: {} } }
-  if (present === undefined) {
+  if (source === undefined) {
     const { sourceType, sourceTypes = [sourceType] } = application!.status ?? {}
     return sourceTypes.includes('Helm') ? forParentChart(running, change) : forAnyTool(running, change)
   }
   const { repository, version, values } = change
-  const { chart, path, repoURL, targetRevision, helm } = present
+  const { chart, path, helm } = source
   const field = helm?.values !== undefined && helm.valuesObject === undefined ? 'values' : 'valuesObject'
   // Beside `chart`, Argo CD knows an OCI registry by the missing scheme.
-  const newUrl = repository && (chart ? repository : `oci://${repository}/${CHART}`)
-  const helmWith = (side: unknown) => (side === undefined ? undefined : { [field]: side })
-  const isChanged = values.before !== undefined || values.after !== undefined
-  const place = helm && isChanged ? null : undefined
-  const sources = {
-    before: {
-      chart,
-      path,
-      repoURL,
-      targetRevision,
-      helm: (helm?.[field] ? helmWith(values.before) : undefined) ?? place,
-    },
-    after: { chart, path, repoURL: newUrl ?? repoURL, targetRevision: version, helm: helmWith(values.after) },
-  }
-  const inSpec = (source: unknown) => ({ spec: application?.spec?.sources ? { sources: [source] } : { source } })
+  const repoURL = repository ? (chart ? repository : `oci://${repository}/${CHART}`) : source.repoURL
   const title = application
     ? `In the Application ${application.metadata.name}:`
     : "In MetalLB's Application, which this command could not read. If it has helm.values, put the values there:"
+  const lines = diffLines(title, {
+    present: { ...source, helm: helm && { ...helm, [field]: helm[field] && values.present } },
+    wanted: { repoURL, targetRevision: version, helm: { [field]: values.wanted } },
+    within: part => ({ spec: application?.spec?.sources ? { sources: [{ chart, path, ...part }] } : { source: part } }),
+    textField: 'values',
+  })
   const hint = 'If the registry has a login or a port, add it to Argo CD as a repository with OCI enabled.'
-  return [diffLines(title, onBothSides(sources, inSpec), 'values'), repository ? [hint] : []]
+  return [lines, repository ? [hint] : []]
 }
+
+const inSpec = (spec: object | undefined) => ({ spec: spec ?? null })
 
 function forFlux(release: FluxRelease | undefined, running: Running, change: ChartChange): string[][] {
   const { repository, version, values, isPlainHttp } = change
-  const { 'helm.toolkit.fluxcd.io/name': name, 'helm.toolkit.fluxcd.io/namespace': namespace } =
-    running.main.metadata.labels ?? {}
-  const present = release?.spec ?? { chart: { spec: { version: presentChartOf(running).version } } }
-  const inRelease = (wanted: object) => {
-    const { before, after } = sidesOf(present, wanted)
-    const spec = {
-      before: { ...Object(before), values: values.before },
-      after: { ...Object(after), values: values.after },
-    }
-    return diffLines(
-      `In the HelmRelease ${name}:`,
-      onBothSides(spec, side => ({ spec: yamlOrPlace(side) })),
-    )
-  }
-  if (repository === undefined && present.chartRef) {
-    const tags = sidesOf({ ref: { tag: presentChartOf(running).version } }, { ref: { tag: version } })
-    const inSpec = onBothSides(tags, spec => ({ spec }))
-    return [diffLines(`In the OCIRepository ${present.chartRef.name}:`, inSpec), inRelease({})]
+  const labelOf = (name: string) => running.main.metadata.labels?.[`helm.toolkit.fluxcd.io/${name}`]
+  const tag = presentChartOf(running).version
+  const spec = release?.spec ?? { chart: { spec: { version: tag } } }
+  const inRelease = (fields: object) =>
+    diffLines(`In the HelmRelease ${labelOf('name')}:`, {
+      present: { ...spec, values: values.present },
+      wanted: { ...fields, values: values.wanted },
+      within: inSpec,
+    })
+  if (repository === undefined && spec.chartRef) {
+    const edit = { present: { ref: { tag } }, wanted: { ref: { tag: version } }, within: inSpec }
+    return [diffLines(`In the OCIRepository ${spec.chartRef.name}:`, edit), inRelease({})]
   }
   if (repository === undefined) return [inRelease({ chart: { spec: { version } } })]
   const source = {
     apiVersion: 'source.toolkit.fluxcd.io/v1',
     kind: 'HelmRepository',
-    metadata: { name: FLUX_REPOSITORY, namespace },
+    metadata: { name: FLUX_REPOSITORY, namespace: labelOf('namespace') },
     spec: { type: 'oci', url: `oci://${repository}`, insecure: isPlainHttp || undefined },
   }
   const chart = { spec: { chart: CHART, version, sourceRef: { kind: source.kind, ...source.metadata } } }
   return [
-    diffLines('Beside the HelmRelease:', { before: undefined, after: source }),
+    diffLines('Beside the HelmRelease:', { present: undefined, wanted: source }),
     inRelease({ timeout: TIMEOUT, chartRef: undefined, chart }),
   ]
 }
 
-const yamlOrPlace = (side: unknown) => (JSON.stringify(side) === '{}' ? null : side)
-
 /** By default k3s uninstalls a release that has failed, as after a change that the chart's Job refuses. */
-function forK3s({ metadata, spec = {} }: K3sChart, change: ChartChange): string[][] {
-  const { repository, version, values, isPlainHttp } = change
+function forK3s({ metadata, spec = {} }: K3sChart, { repository, version, values, isPlainHttp }: ChartChange) {
   const keepsFailedRelease = ['abort', 'retry'].includes(spec.failurePolicy ?? '')
-  const { before, after } = sidesOf(spec, {
-    ...(repository && { repo: undefined, chart: `oci://${repository}/${CHART}`, plainHTTP: isPlainHttp || undefined }),
-    version,
-    failurePolicy: keepsFailedRelease ? spec.failurePolicy : 'retry',
+  const source = { repo: undefined, chart: `oci://${repository}/${CHART}`, plainHTTP: isPlainHttp || undefined }
+  const failurePolicy = keepsFailedRelease ? spec.failurePolicy : 'retry'
+  const lines = diffLines(`In the HelmChart ${metadata.name}:`, {
+    present: { ...spec, valuesContent: values.present },
+    wanted: { ...(repository && source), version, failurePolicy, valuesContent: values.wanted },
+    within: inSpec,
+    textField: 'valuesContent',
   })
-  const sides = {
-    before: { spec: yamlOrPlace({ ...Object(before), valuesContent: values.before }) },
-    after: { spec: yamlOrPlace({ ...Object(after), valuesContent: values.after }) },
-  }
   const hint = 'If kubectl explain helmchart.spec.failurePolicy does not list retry, set abort.'
-  return [diffLines(`In the HelmChart ${metadata.name}:`, sides, 'valuesContent'), keepsFailedRelease ? [] : [hint]]
+  return [lines, keepsFailedRelease ? [] : [hint]]
 }
 
-function forK0s({ spec = {} }: K0sChart, { release: name }: Running, change: ChartChange): string[][] {
-  const { repository, version, values } = change
+function forK0s({ spec = {} }: K0sChart, { release: name }: Running, { repository, version, values }: ChartChange) {
   const chartname = repository ? `oci://${repository}/${CHART}` : spec.chartName
   // k0s writes 0s into the Chart if its configuration has no timeout.
   const timeout = spec.timeout === '0s' ? undefined : spec.timeout
-  const entries = {
-    before: { name, chartname: spec.chartName, version: spec.version, timeout, values: values.before },
-    after: { name, chartname, version, timeout: TIMEOUT, values: values.after },
-  }
-  const sides = onBothSides(entries, entry => ({ spec: { extensions: { helm: { charts: [entry] } } } }))
-  return [diffLines("In k0s's configuration, or in the same fields of a Chart of your own:", sides, 'values')]
+  const lines = diffLines("In k0s's configuration, or in the same fields of a Chart of your own:", {
+    present: { chartname: spec.chartName, version: spec.version, timeout, values: values.present },
+    wanted: { chartname, version, timeout: TIMEOUT, values: values.wanted },
+    within: entry => ({ spec: { extensions: { helm: { charts: [{ name, ...entry }] } } } }),
+    textField: 'values',
+  })
+  return [lines]
 }
 
-/** `field` is the one that names the repository. */
-function chartEntry(field: string, running: Running, { repository, version }: ChartChange): Sides {
+/** The chart's entry in the file's `list`. Its `field` names the repository. */
+function editOfEntry(list: string, field: string, running: Running, { repository, version }: ChartChange): Edit {
   const present = presentChartOf(running)
   return {
-    before: { name: CHART, [field]: present.repository, version: present.version },
-    after: { name: CHART, [field]: repository ? `oci://${repository}` : present.repository, version },
+    present: { [field]: present.repository, version: present.version },
+    wanted: { [field]: repository ? `oci://${repository}` : present.repository, version },
+    within: entry => ({ [list]: [{ name: CHART, ...entry }] }),
   }
 }
 
 function forParentChart(running: Running, change: ChartChange): string[][] {
-  const chart = onBothSides(chartEntry('repository', running, change), entry => ({ dependencies: [entry] }))
-  const values = onBothSides(change.values, side => (side === undefined ? undefined : { [CHART]: side }))
-  return [
-    diffLines('In Chart.yaml of your chart. Then run helm dependency update:', chart),
-    diffLines('In its values:', values),
-  ]
+  const entry = editOfEntry('dependencies', 'repository', running, change)
+  const values = { present: { [CHART]: change.values.present }, wanted: { [CHART]: change.values.wanted } }
+  return [diffLines('In Chart.yaml. Then run helm dependency update:', entry), diffLines('In its values:', values)]
 }
 
 function forAnyTool(running: Running, change: ChartChange): string[][] {
-  const chart = onBothSides(chartEntry('repo', running, change), entry => ({ helmCharts: [entry] }))
-  return [
-    diffLines('In kustomization.yaml, or wherever your tool or script names the chart:', chart),
-    diffLines("In the chart's values:", change.values),
-  ]
+  const entry = editOfEntry('helmCharts', 'repo', running, change)
+  return [diffLines('Wherever your tool or script names the chart:', entry), diffLines('In its values:', change.values)]
 }
