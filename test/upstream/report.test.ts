@@ -121,6 +121,15 @@ test('after the boot of a single node, up to 5 s more are tolerated', () => {
   assert.equal(failuresWith('three-servers', 11).length, 1)
 })
 
+test('in a CPU shortage, only the resets of BGP without high availability are tolerated', () => {
+  const failuresWith = (service: Partial<Measurement>, ours: Partial<Measurement>) =>
+    failuresOf({ ...resultOf({ ...KEPT, ...service }, { ...ours, ...service }), event: 'cpu-shortage' }).length
+  assert.equal(failuresWith({ protocol: 'bgp' }, RESET), 0)
+  assert.equal(failuresWith({ protocol: 'bgp' }, { ...RESET, installation: 'ha' }), 1)
+  assert.equal(failuresWith({ protocol: 'bgp' }, HUNG), 1)
+  assert.equal(failuresWith({}, RESET), 1)
+})
+
 const HA = { installation: 'ha' } as const
 const ELSEWHERE = { isOnOtherNode: true, policy: 'Cluster' } as const
 const FLOWS = { lost: { 'UDP flows': 4 } }
