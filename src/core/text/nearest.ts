@@ -1,4 +1,4 @@
-import distance from 'leven'
+import { distance } from 'fastest-levenshtein'
 
 /** Suggests `did you mean …?` if one of the names differs by at most two typing errors. `prefix` goes before it. */
 export function nearest(name: string, names: readonly string[], prefix = ''): string | undefined {

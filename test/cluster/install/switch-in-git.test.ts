@@ -196,7 +196,7 @@ for (const installation of [MANAGED.manifests, MANAGED.manifestsWithFrr])
       const file = join(upstream.folder, 'kustomization.yaml')
       const remote = differences[0]!.find(line => line.startsWith('-'))!.replace('-  - ', '')
       const present = readFileSync(file, 'utf8').replace(basename(upstream.filesOf()), remote)
-      const patch = `[{ op: replace, path: /spec/template/spec/containers/0/args/1, value: --log-level=${LOG_LEVEL} }]`
+      const patch = `- { op: replace, path: /spec/template/spec/containers/0/args/1, value: --log-level=${LOG_LEVEL} }`
       const own = `patches:\n  - target: { kind: DaemonSet, name: speaker }\n    patch: '${patch}'\n`
       writeFileSync(file, differences.reduce(applyDifference, present + own))
       const ours = await build()

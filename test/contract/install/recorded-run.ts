@@ -4,7 +4,9 @@ import { parseCommand } from '../../../src/apps/cli/command.ts'
 import { INSTALL, optionsOf } from '../../../src/apps/cli/install/flags.ts'
 import { productOf } from '../../../src/apps/cli/install/product.ts'
 import { type ImageSource, install } from '../../../src/install/index.ts'
+import { parseManifests } from '../../../src/install/objects.ts'
 import type { Host, Request } from '../../../src/install/request.ts'
+import { isWorkload } from '../../../src/install/running.ts'
 import type { LocalImages, Registries, Terminal } from '../../../src/ports/index.ts'
 import { fakeHost } from '../../../src/testing/install/host.ts'
 import { RecordedCluster } from './recorded-cluster.ts'
@@ -78,8 +80,20 @@ function hostFor(recording: Recording, lines: string[]): Host {
     terminal,
     clock: fakeHost().clock,
     hash: sha256,
-    writeFile: name => report(`write ${name}`),
+    writeFile: (name, text) => report([`write ${name}`, ...summaryOf(text)].join('\n    ')),
   }
+}
+
+/** For each workload of a manifest, the fields that the installer decides. */
+function summaryOf(manifest: string): string[] {
+  return parseManifests(manifest)
+    .filter(isWorkload)
+    .map(({ metadata, spec }) => {
+      const { containers, nodeSelector, priorityClassName, imagePullSecrets } = spec.template.spec
+      const { image, args, resources } = containers.find(({ name }) => name === metadata.name) ?? {}
+      const fields = { image, args: args?.join(' '), resources, nodeSelector, priorityClassName, imagePullSecrets }
+      return `${metadata.name} ${JSON.stringify(fields)}`
+    })
 }
 
 function sourceOf(named: string | undefined, ofRelease: string | undefined): ImageSource {
