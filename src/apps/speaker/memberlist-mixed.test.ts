@@ -157,7 +157,7 @@ test('a member that restarts with the other key is followed, also if it joins no
   }
 })
 
-test('our 0.1.0, which has only the padded key, gets nothing that it cannot decrypt', async () => {
+test('a speaker that has only the padded key gets nothing that it cannot decrypt', async () => {
   const cluster = new Cluster()
   const earlier = [await cluster.ours(1, [], PADDED), await cluster.ours(2, [1], PADDED)]
   await cluster.staysWhole()

@@ -41,7 +41,7 @@ export interface ComposedMembership {
   readonly onProgress?: () => void
   readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
   readonly refreshNeighbors?: (links: Interfaces & AddressScans) => Task
-  /** Must start before the speaker announces: without subnets it counts as one of 0.1.0. */
+  /** The task must start before the speaker announces, because the subnets decide elections. */
   readonly watchSubnets?: (interfaces: Interfaces, excludes: (name: string) => boolean) => Task
   readonly heartbeatPort?: number
 }

@@ -9,7 +9,6 @@ import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint,
 import { selects } from '../kubernetes/labels.ts'
 import type { Admitted } from './admission.ts'
 import { type ClusterState, lastKnownNode } from './cluster-state.ts'
-import { isAtLeast, levelOf } from './levels.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
 import { isPeerDown } from './node-report.ts'
 
@@ -33,8 +32,7 @@ export class BgpPaths {
   /** Whether a router gets a route from this node that it is not known to get from any of the others. */
   isLastPath(node: string, others: Iterable<string>): boolean {
     const { reports } = this.#state
-    // Up to 0.2.0, speakers publish no sessions while all nodes pass the check, so theirs may be down unnoticed.
-    const reporting = [...others].filter(other => !reports || isAtLeast(levelOf(reports.get(other)), '0.3.0'))
+    const reporting = [...others].filter(other => !reports || reports.has(other))
     const remaining = reporting.flatMap(other => this.#pathsOf(other)).filter(({ isUp }) => isUp)
     const own = this.#pathsOf(node)
     const last = own.filter(

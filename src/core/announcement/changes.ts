@@ -10,9 +10,9 @@ import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../kubernet
 import { poolOf } from './admission.ts'
 import { mayShareRoutes } from './bgp-sharing.ts'
 import { type ClusterState, lastKnownNode } from './cluster-state.ts'
+import { allSendReports } from './common-rules.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
-import { lowestLevel } from './levels.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
 import { type NodeReport, passesCheck } from './node-report.ts'
 import { subnetsIn } from './node-subnets.ts'
@@ -65,7 +65,7 @@ export function concernedServices({ pools, ports, subnets }: Changes, services: 
 /** Conditions that turn rules on or off for all nodes. */
 const clusterWideText = memoized((state: ClusterState): string =>
   canonicalText({
-    level: lowestLevel(state),
+    allSendReports: allSendReports(state),
     nodeAddresses: nodeAddressesText(state),
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     outdated: outdatedNodes(state.reports).map(node => [node, node === state.nodeWithoutApi]),

@@ -30,8 +30,8 @@ export interface ClusterState {
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */
   readonly interfaces?: ReadonlyMap<string, ReadonlySet<string>>
   /**
-   * What each member says about its node. Speakers of upstream and of builds before 0.1.0 are absent. Undefined if no
-   * speaker was queried: all are then taken to be of this release, and all nodes to forward.
+   * What each member says about its node. Upstream's speakers are absent. Undefined if no speaker was queried: all are
+   * then taken to send reports, and all nodes to forward.
    */
   readonly reports?: ReadonlyMap<string, NodeReport>
   /** The addresses on interfaces of nodes, from their ConfigurationStates. They count only without `reports`. */

@@ -7,8 +7,8 @@ import { followsLink } from '../link-prefix/index.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { Admitted } from './admission.ts'
 import { type AnnouncementOptions, type ClusterState, lastKnownNode } from './cluster-state.ts'
+import { sendsNoReport } from './common-rules.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { sendsNoReport } from './levels.ts'
 
 export interface Eligibility extends Admitted, Candidates {
   /** Advertisements of the pool that match the Service. */
@@ -106,8 +106,8 @@ export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
 }
 
 /**
- * To speakers of upstream and of builds before 0.1.0 such an address is in no pool, so they would not answer if they
- * were elected. Empty if no other candidate would remain, as without memberlist, where no speaker has a report.
+ * To upstream's speakers, an address with a prefix from a link is in no pool, so they would not answer if they were
+ * elected. Empty if no other candidate would remain, as without memberlist, where no speaker has a report.
  */
 function ignoringLinkPrefix(candidates: readonly string[], state: ClusterState): string[] {
   const ignoring = candidates.filter(node => sendsNoReport(node, state))

@@ -1,10 +1,10 @@
 /** Applies the table of `rules.ts` to the candidates of one election. */
 import type { Address } from '../ip/index.ts'
-import { copyOf, recordOf } from '../kubernetes/service-records.ts'
+import { recordOf } from '../kubernetes/service-records.ts'
 import type { Reason } from '../reasons/reason.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { allSendReports, applies, whyIgnored } from './common-rules.ts'
 import type { Eligibility } from './eligibility.ts'
-import { applies, lowestLevel, whyIgnored } from './levels.ts'
 import { ndpRules } from './ndp-links.ts'
 import { nodeAddressesIn } from './node-addresses.ts'
 import { subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
@@ -20,7 +20,7 @@ type RulesFor = (group: Group, inTurn: boolean) => readonly Rule[]
 
 const IN_ORDER = Object.keys(NARROWING_RULES) as readonly NarrowingRule[]
 
-/** These speak of a fault or of maintenance, so an owner says why it announces in spite of them. */
+/** These rules speak of a fault or of maintenance, so an owner says why it announces in spite of them. */
 const WORTH_EXPLAINING: readonly NarrowingRule[] = [
   'isInSubnet',
   'canDoNdp',
@@ -70,7 +70,7 @@ export class Layer2Candidates {
     const rules = this.rulesFor(group)
     if (this.#isServedInTurn(group)) return choose(candidatesOfAny(group), rules)
     const sets = group.map(({ candidates }) => candidates)
-    return lowestLevel(this.#state) === 'no report' ? chooseForEach(sets, rules) : choose(commonOf(sets), rules)
+    return allSendReports(this.#state) ? choose(commonOf(sets), rules) : chooseForEach(sets, rules)
   }
 
   /** The most important one first. */
@@ -84,9 +84,8 @@ export class Layer2Candidates {
   }
 
   recordedOwnerOf(group: Group): string | undefined {
-    if (!applies('isOwnerInAnnotation', this.#state)) return undefined
-    const read = applies('isOwnerInStatus', this.#state) ? recordOf : copyOf
-    return group.map(({ service }) => read(service, 'layer2Owner')).find(node => node !== undefined)
+    if (!applies('isRecordedOwner', this.#state)) return undefined
+    return group.map(({ service }) => recordOf(service, 'layer2Owner')).find(node => node !== undefined)
   }
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */
@@ -117,7 +116,7 @@ function addressesOf(group: Group): Address[] {
   return group.flatMap(({ addresses }) => addresses)
 }
 
-/** Builds before 0.1.0 apply their rule to each Service by itself, and so do all releases beside them. */
+/** While a speaker sends no report, 0.8.0 applies the rules to each Service by itself, and all speakers must agree. */
 function chooseForEach(sets: readonly ReadonlySet<string>[], rules: readonly Rule[]): Choice {
   const choices = sets.map(candidates => choose(candidates, rules))
   const candidates = commonOf(choices.map(choice => choice.candidates))

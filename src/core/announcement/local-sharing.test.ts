@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp/bgp-peer.ts'
 import { aClusterState, anEndpoint, aPool, aService, NODES } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { type ClusterState, explainBgp, explainLayer2, type NodeReport } from './index.ts'
 
 interface Example {
@@ -76,8 +76,6 @@ const EXAMPLES: [name: string, example: Example, layer2: string, bgp: string][] 
   ],
   ['a Pod terminates on one common node', { pods: ['ab', 'Ab'] }, 'b b', 'b b'],
   ['a Pod terminates on the only common node', { pods: ['aB', 'b'] }, 'b b', 'b b'],
-  ['beside a speaker of 0.2.0', { pods: ['b', 'a'], ...onB(AS_RELEASE['0.2.0']) }, '- a', 'b -'],
-  ['beside a speaker of 0.3.0', { pods: ['b', 'a'], ...onB(AS_RELEASE['0.3.0']) }, 'b -', 'b -'],
   ['without the option', { pods: ['b', 'a'], isOff: true }, '- a', 'b a'],
 ]
 for (const [name, example, ...expected] of EXAMPLES)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anAdvertisement, aService, NODES } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { Winners } from '../election/index.ts'
 import {
   DRAIN_LABEL,
@@ -10,15 +10,10 @@ import {
   PREFERRED_NODE_ANNOTATION,
   type Service,
 } from '../kubernetes/service.ts'
-import { type Admitted, admit, type ClusterState, explainLayer2, Layer2Planner, type NodeReport } from './index.ts'
+import { type Admitted, admit, type ClusterState, explainLayer2, Layer2Planner } from './index.ts'
 
 const PLAIN = aClusterState({})
 const [FIRST, SECOND, LAST] = explainLayer2(PLAIN.service, PLAIN).order as [string, string, string]
-
-/** The reports of a cluster in which one speaker is of an earlier release. */
-function beside(release: keyof typeof AS_RELEASE): Map<string, NodeReport> {
-  return new Map(NODES.map(node => [node, aReport(node === SECOND ? AS_RELEASE[release] : {})]))
-}
 
 /** Checks that speakers, `explain` and `plan` agree. */
 function elect(annotations: Record<string, string>, change: Partial<ClusterState> = {}, records?: Service['records']) {
@@ -53,7 +48,6 @@ const LOSSES: Record<string, Partial<ClusterState>> = {
   'it is drained': { nodes: new Map([...PLAIN.nodes, [LAST, aNode(LAST, { labels: { [DRAIN_LABEL]: '' } })]]) },
   'an advertisement prefers another node': { config: { ...PLAIN.config, l2Advertisements: [preferFirst] } },
   "upstream's speaker runs": { reports: new Map([[LAST, aReport()]]) },
-  'a speaker of 0.1.0 runs': { reports: beside('0.1.0') },
 }
 for (const [name, change] of Object.entries(LOSSES))
   test(`the recorded owner loses the address if ${name}`, () => {
@@ -69,14 +63,13 @@ const IN_STATUS: Service['records'] = {
   layer2Owner: { value: LAST, copy: 'Annotated' },
 }
 
-const COPIES: [name: string, annotations: Record<string, string>, owner: string, ownerWithOldSpeaker: string][] = [
-  ['all annotations were removed', {}, LAST, FIRST],
-  ['the copy is outdated', { [OWNER_ANNOTATION]: SECOND }, LAST, SECOND],
-  ['an old manifest has replaced the Service', { [LAST_IPS_ANNOTATION]: 'outdated' }, LAST, FIRST],
-  ["only the owner's annotation was removed", { [LAST_IPS_ANNOTATION]: 'current' }, FIRST, FIRST],
+const COPIES: [name: string, annotations: Record<string, string>, owner: string][] = [
+  ['all annotations were removed', {}, LAST],
+  ['the copy is outdated', { [OWNER_ANNOTATION]: SECOND }, LAST],
+  ['an old manifest has replaced the Service', { [LAST_IPS_ANNOTATION]: 'outdated' }, LAST],
+  ["only the owner's annotation was removed", { [LAST_IPS_ANNOTATION]: 'current' }, FIRST],
 ]
-for (const [name, annotations, owner, ownerWithOldSpeaker] of COPIES)
-  test(`the owner, beside a speaker of 0.3.0 and of 0.2.0, when ${name}`, () => {
-    assert.equal(elect(annotations, { reports: beside('0.3.0') }, IN_STATUS).owner, owner)
-    assert.equal(elect(annotations, { reports: beside('0.2.0') }, IN_STATUS).owner, ownerWithOldSpeaker)
+for (const [name, annotations, owner] of COPIES)
+  test(`the owner, when ${name}`, () => {
+    assert.equal(elect(annotations, {}, IN_STATUS).owner, owner)
   })

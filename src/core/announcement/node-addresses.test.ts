@@ -10,7 +10,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { formatAddress, formatPrefix, parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, type Node, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import {
@@ -76,7 +76,6 @@ const CASES: [name: string, change: Change, candidates: string][] = [
   ['the node is ready and has no speaker', WITHOUT_SPEAKER, ''],
   ['the node is tainted as shut down', { ...WITHOUT_SPEAKER, node: { shutDown: true } }, 'ac'],
   ['only its kubelet has failed', { ...LOCAL, node: { ready: false } }, ''],
-  ['a speaker is of 0.3.0', floatingBeside(AS_RELEASE['0.3.0']), 'abc'],
   ["a speaker is upstream's", floatingBeside(null), 'abc'],
   ["another node wins beside upstream's speaker", { reported: { 'node-c': null } }, ''],
   ['a speaker has too many addresses to list', { reported: { 'node-c': { addresses: 'unknown' } } }, 'b'],
@@ -99,7 +98,7 @@ test('the owner and the other nodes give the same reason', () => {
 
 for (const [change, why] of [
   [LOCAL_FLOATING, /node node-a announces it, because that node cannot$/],
-  [{ ...LOCAL, ...floatingBeside(AS_RELEASE['0.3.0']) }, /the speakers on node-c are of an earlier release/],
+  [{ ...LOCAL, ...floatingBeside(null) }, /the speakers on node-c are upstream's/],
 ] as const)
   test(`another owner says: ${why.source}`, () => {
     const { planner, admitted } = plan(change)
@@ -112,8 +111,8 @@ test('clients stay with the node while its speaker restarts', () => {
   for (const node of state.members!) assert.deepEqual(planner.stoppedBefore(node, admitted), ['node-b'])
 })
 
-test('all decisions are repeated when a node gets the address, and when the last old speaker is updated', () => {
-  const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': AS_RELEASE['0.3.0'] } }]
+test('all decisions are repeated when a node gets the address, and when the last speaker of upstream is replaced', () => {
+  const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': null } }]
   for (const change of before) assert.equal(changesBetween(plan(change).state, plan().state, 'node-a'), 'all')
 })
 

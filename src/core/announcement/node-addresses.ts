@@ -11,7 +11,7 @@ import { poolHas } from '../link-prefix/index.ts'
 import type { Reason } from '../reasons/reason.ts'
 import { shortList } from '../text/words.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { whyIgnored } from './levels.ts'
+import { whyIgnored } from './common-rules.ts'
 import type { Rule } from './preferences.ts'
 
 export const nodeAddressesIn = memoized((state: ClusterState) => new NodeAddresses(state))

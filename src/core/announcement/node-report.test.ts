@@ -8,8 +8,8 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
-import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport, outdatedNodes } from './index.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
+import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport } from './index.ts'
 
 const OUTDATED = { outdated: true }
 const NO_NDP = { withoutNdp: ['*', 'eth0'] }
@@ -47,11 +47,6 @@ for (const [name, expected, reported, scenario] of CASES)
     const order = new Layer2Planner(state).orderOf(admit(state.service, state.config) as Admitted)
     assert.equal(order.toSorted().join('').replaceAll('node-', ''), expected)
   })
-
-test('routes avoid an outdated node only once the last speaker of 0.4.0 is updated', () => {
-  assert.deepEqual(outdatedNodes(stateOf([OUTDATED, AS_RELEASE['0.4.0']]).reports), [])
-  assert.deepEqual(outdatedNodes(stateOf([OUTDATED]).reports), ['node-a'])
-})
 
 test('an outdated node decides again when the API server is back', () => {
   const state = stateOf([OUTDATED])

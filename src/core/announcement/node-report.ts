@@ -18,25 +18,23 @@ export interface NodeReport {
   readonly forwarding: Forwarding
   /** The `healthCheckNodePort` of each Service whose new endpoint on this node kube-proxy does not use yet. */
   readonly failingPorts: readonly number[]
-  /** It serves without kube-proxy's health port, as with Cilium. */
+  /** The node serves without kube-proxy's health port, as with Cilium. */
   readonly portless?: true
-  /** It passes the check with kube-proxy itself, and not with a CNI on that port. Absent up to 0.4.0. */
+  /** The node passes the check with kube-proxy itself, and not with a CNI on that port. */
   readonly runsKubeProxy?: true
-  /** Its node agent says that it keeps connections now. */
+  /** The node agent says that it keeps connections now. */
   readonly keepsConnections?: true
-  /** The node has been without the API server for long, so it may forward to Pods that are gone. Absent up to 0.4.0. */
+  /** The node has been without the API server for long, so it may forward to Pods that are gone. */
   readonly outdated?: boolean
   /** `UNNAMED_LINKS` and the `linkTag` of each published interface, if it has no link-local address. */
   readonly withoutNdp?: readonly string[]
-  /** The `peerTag` of each of its BGPPeers that has no session. Absent if there is none, and in 0.1.0. */
+  /** The `peerTag` of each of its BGPPeers that has no session. Absent if there is none. */
   readonly downPeers?: readonly string[]
-  /** Its speaker has `--drain-cordoned`. */
+  /** The speaker has `--drain-cordoned`. */
   readonly drainCordoned: boolean
-  /** Its speaker is of 0.2.0 or earlier, and reads the controller's records only from a Service's annotations. */
-  readonly ignoresStatusRecords?: true
-  /** The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many. Absent in 0.1.0. */
+  /** The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many. */
   readonly subnets?: readonly string[] | 'unknown'
-  /** The addresses of pools that are on its LAN interfaces; `unknown` if there are too many. Absent up to 0.3.0. */
+  /** The addresses of pools that are on its LAN interfaces; `unknown` if there are too many. */
   readonly addresses?: readonly string[] | 'unknown'
 }
 

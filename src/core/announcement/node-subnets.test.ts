@@ -44,7 +44,6 @@ const CASES: [name: string, subnets: Subnets, candidates: string, scenario?: Sce
   ['nodes have different prefix lengths', [['192.168.0.0/16'], [V4], []], 'ab'],
   ['a node has too many subnets to list', ['unknown', [V4], []], 'ab'],
   ['such a node alone is not preferred', ['unknown', [], []], 'abc'],
-  ['a speaker is of 0.1.0', [undefined, [V4], []], 'abc'],
   ["a speaker is upstream's", [null, [V4], []], 'abc'],
   ['the only node with the subnet is drained', [[], [V4], []], 'b', { nodes: drained }],
   ['the advertisement names interfaces', [[], [V4], []], 'abc', { ads: [named] }],
@@ -80,7 +79,7 @@ test('a node that is passed over names the subnet, and the owner has no warning'
 
 for (const [third, why] of [
   [[], /because no other candidate is better$/],
-  [undefined, /because the speakers on node-c are of an earlier release/],
+  [null, /because the speakers on node-c are upstream's/],
 ] as const)
   test(`an owner without the subnet warns, and announces ${why.source}`, () => {
     const { planner, admitted } = plan([[], [V4], third], { service: aService({ localTrafficPolicy: true }) })

@@ -8,7 +8,7 @@ import {
   NODES,
   type Scenario,
 } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { formatCommunity } from '../config/index.ts'
 import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
@@ -162,12 +162,17 @@ const CASES: [name: string, given: Given, layer2: string, bgp: string][] = [
   ['the preferred node is drained', { service: preferring(THIRD), nodes: drained(THIRD) }, 'owner', 'owner'],
   ['the preferred node is dead', { service: preferring(THIRD), members: [FIRST, SECOND] }, 'owner', 'owner'],
   [
-    'it fails the check beside an older speaker',
+    'it fails the check beside a speaker without a report',
     { reports: { [FIRST]: failed, [THIRD]: null } },
     'owner',
     'nodeNotForwarding',
   ],
-  ['it is drained beside an older speaker', { nodes: drained(FIRST), reports: { [THIRD]: null } }, 'owner', 'owner'],
+  [
+    'it is drained beside a speaker without a report',
+    { nodes: drained(FIRST), reports: { [THIRD]: null } },
+    'owner',
+    'owner',
+  ],
   ['it is drained without memberlist', { nodes: drained(FIRST), members: undefined }, 'owner', 'owner'],
 ]
 for (const [name, given, layer2, bgp] of CASES)
@@ -180,7 +185,6 @@ for (const [name, given, layer2, bgp] of CASES)
 
 const EDGE = peer('edge', '10.0.0.2', FIRST)
 const othersLack = (name: string) => ({ [SECOND]: { downPeers: [name] }, [THIRD]: { downPeers: [name] } })
-const OTHERS_OF_0_2 = { [SECOND]: AS_RELEASE['0.2.0'], [THIRD]: AS_RELEASE['0.2.0'] }
 
 const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdrawn'][] = [
   ['no other node has a peer', { peers: [EDGE] }, 'kept'],
@@ -189,7 +193,6 @@ const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdra
   ['the sessions of the others are down', { reports: othersLack('tor') }, 'kept'],
   ['the others have no BGP configuration', { reports: othersLack('*') }, 'kept'],
   ['one of its routers has no other node', { peers: [EDGE, TOR] }, 'lowered'],
-  ['the others are of 0.2.0, which does not always report its sessions', { reports: OTHERS_OF_0_2 }, 'lowered'],
   ['another BGPPeer has the same router', { peers: [EDGE, peer('same', '10.0.0.2', SECOND)] }, 'withdrawn'],
   [
     'a second router is down for all',

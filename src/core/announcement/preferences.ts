@@ -6,9 +6,7 @@ import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { drainOf } from './drain.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { isAtLeast, levelOf } from './levels.ts'
 import { type NodeReport, nodesNotForwarding, passesCheck } from './node-report.ts'
-import { RULES } from './rules.ts'
 
 /** Returns why the node should be passed over; undefined if it should not. */
 export type Rule = (node: string) => Reason | undefined
@@ -129,12 +127,8 @@ export class Preferences {
   }
 }
 
-/**
- * The nodes that have lost the API server, sorted. It is empty while a speaker does not know that rule, so that all
- * speakers choose the same nodes for a shared route. Upstream's speakers take no part in that choice.
- */
+/** The nodes that have lost the API server, sorted. */
 export function outdatedNodes(reports: ReadonlyMap<string, NodeReport> = new Map()): string[] {
-  if (![...reports.values()].every(report => isAtLeast(levelOf(report), RULES.hasApiServer.level))) return []
   return [...reports].flatMap(([node, { outdated }]) => (outdated ? node : [])).sort()
 }
 

@@ -1,8 +1,8 @@
-/** Released speakers elect by these levels and in this order, so neither may change. */
+/** Released speakers elect by these rules and in this order, so neither may change. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anEndpoint, aService, NODES } from '../../testing/speaker/cluster-state.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../kubernetes/service.ts'
 import { type Admitted, admit, changesBetween, Layer2Planner, type NodeReport, whyIgnored } from './index.ts'
 
@@ -10,30 +10,23 @@ const IP = '192.168.1.240'
 const PORT = 31_000
 const HEALTHY = aReport({ subnets: ['192.168.1.0/24'] })
 
-/** The report of node-c, which is no candidate, from the oldest speaker to the newest. */
-const NEIGHBORS: Record<string, NodeReport | undefined> = {
-  upstream: undefined,
-  ...Object.fromEntries(Object.entries(AS_RELEASE).map(([release, change]) => [release, { ...HEALTHY, ...change }])),
-  '0.5.0': HEALTHY,
-}
-
-/** The most important one first, each with the oldest neighbor beside which it counts. */
+/** The most important one first, each with whether it also counts beside upstream's speaker. */
 const FLAWS = {
-  'is off the subnet': '0.2.0',
-  'lacks NDP': '0.5.0',
-  "lacks its rival's address": '0.4.0',
-  'does not forward': '0.1.0',
-  'is outdated': '0.5.0',
-  'has a new endpoint': '0.1.0',
-  'has no Node object': 'upstream',
-  'has a terminating endpoint': '0.1.0',
-  'is drained': '0.1.0',
-  'is held': 'upstream',
-  'is not preferred': '0.1.0',
+  'is off the subnet': false,
+  'lacks NDP': false,
+  "lacks its rival's address": false,
+  'does not forward': false,
+  'is outdated': false,
+  'has a new endpoint': false,
+  'has no Node object': true,
+  'has a terminating endpoint': false,
+  'is drained': false,
+  'is held': true,
+  'is not preferred': false,
 }
 type Flaw = keyof typeof FLAWS
 
-/** The candidates are node-a and node-b, each with at most one flaw. */
+/** The candidates are node-a and node-b, each with at most one flaw. `neighbor` is the report of node-c. */
 function stateWith(ofA: Flaw | undefined, ofB: Flaw | undefined, neighbor: NodeReport | undefined) {
   const candidates = [
     { node: 'node-a', flaw: ofA, flawOfRival: ofB },
@@ -76,13 +69,12 @@ function remainingIn(state: ReturnType<typeof stateWith>): string[] {
 }
 
 const flaws = Object.keys(FLAWS) as Flaw[]
-const releases = Object.keys(NEIGHBORS)
 
 for (const flaw of flaws)
-  test(`a node that ${flaw} is passed over beside speakers from ${FLAWS[flaw]} on`, () => {
-    const isPassedOver = (release: string) =>
-      !remainingIn(stateWith(flaw, undefined, NEIGHBORS[release])).includes('node-a')
-    assert.deepEqual(releases.filter(isPassedOver), releases.slice(releases.indexOf(FLAWS[flaw])))
+  test(`a node that ${flaw} is passed over, ${FLAWS[flaw] ? 'also' : 'but not'} beside upstream's speaker`, () => {
+    const isPassedOver = (neighbor: NodeReport | undefined) =>
+      !remainingIn(stateWith(flaw, undefined, neighbor)).includes('node-a')
+    assert.deepEqual([isPassedOver(HEALTHY), isPassedOver(undefined)], [true, FLAWS[flaw]])
   })
 
 test('of two nodes with different flaws, the one with the lesser flaw remains', () => {
@@ -91,24 +83,18 @@ test('of two nodes with different flaws, the one with the lesser flaw remains', 
       assert.deepEqual(remainingIn(stateWith(graver, lesser, HEALTHY)), ['node-b'], `${graver}, ${lesser}`)
 })
 
-test('all decisions are repeated when the lowest level changes', () => {
-  const states = Object.values(NEIGHBORS).map(neighbor => stateWith(undefined, undefined, neighbor))
-  for (const [index, after] of states.slice(1).entries())
-    assert.equal(changesBetween(states[index]!, after, 'node-a'), 'all', releases[index])
+test('all decisions are repeated when the last member begins to send reports', () => {
+  const [before, after] = [undefined, HEALTHY].map(neighbor => stateWith(undefined, undefined, neighbor))
+  assert.equal(changesBetween(before!, after!, 'node-a'), 'all')
 })
 
 test('the reason names the speakers that lack the rule, and no other', () => {
-  const reports = new Map([
-    ['node-a', HEALTHY],
-    ['node-b', NEIGHBORS['0.4.0']!],
-    ['node-c', NEIGHBORS['0.1.0']!],
-  ])
-  const speakers = { members: new Set(NODES), reports }
-  const earlier = (nodes: string) => `the speakers on ${nodes} are of an earlier release, and elect without this rule`
-  assert.equal(whyIgnored('isNotDrained', speakers), undefined)
-  assert.equal(whyIgnored('hasAddress', speakers), earlier('node-c'))
-  assert.equal(whyIgnored('canDoNdp', speakers), earlier('node-b, node-c'))
-  const withUpstream = { members: new Set([...NODES, 'node-d']), reports }
-  assert.match(whyIgnored('isNotDrained', withUpstream)!, /on node-d are upstream's or of an earlier release/)
-  assert.equal(whyIgnored('isNotDrained', { ...withUpstream, absentSpeakers: new Map([['node-d', 0]]) }), undefined)
+  const speakers = { members: new Set(NODES), reports: new Map([['node-a', HEALTHY]]) }
+  const why = (nodes: string) =>
+    `the speakers on ${nodes} are upstream's or send no report, and elect without this rule`
+  const absent = (...nodes: string[]) => ({ ...speakers, absentSpeakers: new Map(nodes.map(node => [node, 0])) })
+  assert.equal(whyIgnored('isNotHeld', speakers), undefined)
+  assert.equal(whyIgnored('isNotDrained', speakers), why('node-b, node-c'))
+  assert.equal(whyIgnored('isNotDrained', absent('node-b')), why('node-c'))
+  assert.equal(whyIgnored('isNotDrained', absent('node-b', 'node-c')), undefined)
 })

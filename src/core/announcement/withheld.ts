@@ -1,7 +1,7 @@
 /**
  * While a node lives, no other node announces its InternalIP, or an ExternalIP that is on one of its interfaces: that
- * would also attract the traffic to the node's own ports. This changes no election, so speakers of earlier releases
- * agree on the winner.
+ * would also attract the traffic to the node's own ports. This changes no election, so upstream's speakers agree on
+ * the winner.
  */
 import { type Address, formatAddress } from '../ip/index.ts'
 import { type Reason, worded } from '../reasons/reason.ts'

@@ -22,7 +22,7 @@ export const RECORD_NAMES = Object.keys(RECORDS) as readonly RecordName[]
 
 export type ServiceRecords = Pick<Service, 'annotations' | 'records'>
 
-/** The annotation counts only if the status has no record, as in a backup or after a controller of 0.2.0. */
+/** The annotation counts only if the status has no record, as in a backup. */
 export function recordOf(service: ServiceRecords, name: RecordName): string | undefined {
   if (name === 'layer2Owner' && isOwnerReleased(service)) return undefined
   return service.records?.[name]?.value ?? copyOf(service, name)

@@ -70,7 +70,7 @@ export interface StatusRecord {
 /**
  * Whether the controller copies a record to its annotation; the reason of the record's condition.
  * `AnnotationContested`: it has stopped, because another program kept removing or changing the annotation.
- * `AnnotationOverridden`: 0.3.0 has stopped, perhaps after one removal. The controller tries again.
+ * `AnnotationOverridden`: 0.3.0 has stored this, perhaps after one removal. The controller tries again.
  */
 export type CopyState = 'Annotated' | 'AnnotationDisabled' | 'AnnotationContested' | 'AnnotationOverridden'
 
@@ -139,13 +139,12 @@ export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
 
 /**
  * The addresses that the Service has or last had, as `namespace/name=address,address`. Backups need this copy, because
- * they have no status. It has its own prefix because 0.1.0 warns of every unknown name under `metallb.io/`.
+ * they have no status.
  */
 export const LAST_IPS_ANNOTATION = 'controller.metallb.io/last-ips'
 
 /**
- * The addresses that changes of the configuration took from the Service, the newest first, in the same form. It is a
- * record of its own, so that controllers up to 0.6.0 neither read nor overwrite it.
+ * The addresses that changes of the configuration took from the Service, the newest first, in the same form.
  */
 export const FORMER_IPS_ANNOTATION = 'controller.metallb.io/former-ips'
 

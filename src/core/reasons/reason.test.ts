@@ -9,7 +9,7 @@ test('the parts of a reason are kept beside its message, whatever punctuation th
   assert.deepEqual(wordingOf(reason), parts)
 })
 
-test('a message from 0.1.0 is a statement as a whole', () => {
+test('a message without parts is a statement as a whole', () => {
   const wording = wordingOf({ code: 'any', message: 'no route: add one' })
   assert.deepEqual(wording, { statement: 'no route: add one', cause: undefined, fix: undefined })
 })

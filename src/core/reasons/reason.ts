@@ -2,7 +2,7 @@ import type { ReasonCode } from './reason-codes.ts'
 
 export type * from './reason-codes.ts'
 
-/** The parts of a message. A message without them, such as one from 0.1.0, is a statement as a whole. */
+/** The parts of a message. A message without them is a statement as a whole. */
 export interface Wording {
   readonly statement: string
   /** Why the statement holds. */

@@ -61,7 +61,7 @@ const ELECTED = Array.from({ length: 20 }, (_, index) => ({ ...WEB, ip: `10.0.0.
 )!
 
 const ignoring: [Sketch['view'], RegExp][] = [
-  [{ reports: { n1: HEALTHY, n2: HEALTHY } }, /speakers on n3 are upstream's or of an earlier release/],
+  [{ reports: { n1: HEALTHY, n2: HEALTHY } }, /speakers on n3 are upstream's or send no report/],
   [{ members: undefined, reports: {} }, /without memberlist/],
 ]
 for (const [view, why] of ignoring)

@@ -20,7 +20,7 @@ for (const [sketch, why] of refusals)
   test(`a move is refused: ${why.source}`, () =>
     assert.match(whyNotMovable(KEY, 'n3', aSituation({ services: [WEB], ...sketch })) ?? 'allowed', why))
 
-test('beside older speakers a move is refused, unless the node is the owner anyway', () => {
+test('beside speakers of upstream a move is refused, unless the node is the owner anyway', () => {
   const refusals = ['n1', 'n2', 'n3'].flatMap(prefers => {
     return whyNotMovable(KEY, prefers, aSituation({ services: [{ ...WEB, prefers }], view: { reports: {} } })) ?? []
   })

@@ -6,7 +6,7 @@ import type { Situation } from './situation.ts'
 
 const IGNORED =
   'the speakers ignore a preferred node, ' +
-  "because one of them is upstream's or of an earlier release, or they have no memberlist"
+  "because one of them is upstream's or sends no report, or they have no memberlist"
 
 /** `now` has the annotation that names the node. Undefined if the node would be the owner. */
 export function whyNotMovable(key: string, node: string, now: Situation): string | undefined {

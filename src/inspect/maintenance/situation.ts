@@ -30,7 +30,7 @@ export interface Facts {
   readonly silent: readonly Silent[]
 }
 
-/** The report of a speaker of this release, to which no rule objects. */
+/** The report to which no rule objects. */
 const NO_OBJECTION: NodeReport = {
   forwarding: 'unknown',
   failingPorts: [],
@@ -55,9 +55,7 @@ export class Situation {
     const parsed = parseConfig(cluster.snapshot)
     if ('problems' in parsed) return parsed
     const state = clusterStateOf(cluster, parsed.config, cluster.services.map(parseService), options)
-    // The first of equal views is used, and builds before 0.1.0 do not know what the others report.
-    const views = speakers.toSorted((a, b) => Number(!a.speaker.reports) - Number(!b.speaker.reports))
-    return new Situation(facts, withViews(state, views))
+    return new Situation(facts, withViews(state, speakers))
   }
 
   private constructor(facts: Facts, state: ClusterState) {

@@ -29,10 +29,7 @@ export async function waitForChange({ look, timeoutMs, onProgress, clock }: Wait
   }
 }
 
-/**
- * A failure must show twice, because a speaker that is just starting or stopping looks like one of a build before
- * 0.1.0.
- */
+/** A failure must show twice, because a speaker that is just starting or stopping sends no report, like upstream's. */
 function isFinal({ kind }: Outcome, previous: Outcome | undefined): boolean {
   return kind === 'done' || (kind !== 'waiting' && kind === previous?.kind)
 }

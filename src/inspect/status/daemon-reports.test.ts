@@ -21,7 +21,7 @@ import {
   withMetadata,
 } from '../../testing/kubernetes/cluster-objects.ts'
 import { aDataPlane } from '../../testing/speaker/data-planes.ts'
-import { AS_RELEASE, aReport } from '../../testing/speaker/reports.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { type Model, openConsole } from '../console/index.ts'
 import { listCluster } from '../source/index.ts'
 import { type ClusterStatus, observe, statusOf } from './index.ts'
@@ -77,15 +77,6 @@ test('a blocked check is a problem if an enabled option needs it, and otherwise 
     return { ...aView(self), learned: { dataPlane: aDataPlane(), blockedChecks } }
   }
   assert.deepEqual(await findingsIn(live), ['warn nodeCheckBlocked n1 n2', 'note nodeCheckBlocked'])
-})
-
-test('a speaker of 0.1.0, which knows no subnets, does not hide an owner without one', async () => {
-  const live = clusterWith([node('n3'), speakerPod('n3')], { subnets: [] })
-  const { podAnswer } = live
-  const report = { ...HEALTHY, ...AS_RELEASE['0.1.0'] }
-  const older = aView('n3', { speaker: { reports: { n1: report, n2: report, n3: report } } })
-  live.podAnswer = (server, path) => (server.name === 'speaker-n3' ? older : podAnswer(server, path))
-  assert.deepEqual(await findingsIn(live), ['warn ownerOffNetwork n1 default/web'])
 })
 
 test('an owner needs no address on an interface that the advertisement names', async () => {

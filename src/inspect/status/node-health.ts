@@ -75,8 +75,7 @@ export function subnetProblems(
 ): Found[] {
   if (views.length === 0) return []
   const reports = views.flatMap(({ speaker }) => Object.entries(speaker.reports ?? {}))
-  // A speaker of 0.1.0 drops the subnets from the reports of all nodes.
-  const subnets = new NodeSubnets(new Map(reports.filter(([, report]) => report.subnets !== undefined)))
+  const subnets = new NodeSubnets(new Map(reports))
   const withInterfaces = namedInterfaces(cluster)
   return services.flatMap(({ id, addresses, layer2: [owner] }) => {
     if (owner === undefined || withInterfaces.has(id)) return []

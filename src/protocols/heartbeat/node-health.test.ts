@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { levelOf, type NodeReport } from '../../core/announcement/index.ts'
+import type { NodeReport } from '../../core/announcement/index.ts'
+import { aReport } from '../../testing/speaker/reports.ts'
 import { decodeHealth, decodeHeartbeat, encodeHealth, encodeHeartbeat, type Heartbeat } from './index.ts'
 
-const REPORT: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+const REPORT = aReport()
 const PACKET: Heartbeat = {
   node: 'a',
   boot: 1n,
@@ -17,17 +18,17 @@ const PACKET: Heartbeat = {
   interfaces: ['eth0'],
 }
 
+/** Speakers of 0.8.0 elect with all rules only beside reports that have `:=`, `:@`, `:rec`, and `:api` or `:noapi`. */
 const CASES: [entries: string, report: Partial<NodeReport>][] = [
-  [':confirmed :prefix', { ignoresStatusRecords: true }],
-  [':31000 :assumed :cordon :prefix :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
-  [':!tor :confirmed :portless :prefix :rec', { portless: true, downPeers: ['tor'] }],
-  [':confirmed :prefix :proxy :rec', { runsKubeProxy: true }],
-  [':=0 :confirmed :prefix :rec', { subnets: [] }],
-  [':@0 :confirmed :prefix :rec', { addresses: [] }],
-  [':@0+1c0000210 :confirmed :prefix :rec', { addresses: ['192.0.2.16'] }],
-  [':=? :confirmed :prefix :rec', { subnets: 'unknown' }],
-  [':=0+1c00002+1c6 :=13364 :confirmed :prefix :rec', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
-  [':=0*120010db800 :=1000000+215 :confirmed :prefix :rec', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
+  [':=0 :@0 :api :confirmed :rec', {}],
+  [':=0 :@0 :confirmed :noapi :rec', { outdated: true }],
+  [':31000 :=0 :@0 :api :assumed :cordon :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
+  [':!tor :=0 :@0 :api :confirmed :portless :rec', { portless: true, downPeers: ['tor'] }],
+  [':=0 :@0 :api :confirmed :proxy :rec', { runsKubeProxy: true }],
+  [':=0 :@0+1c0000210 :api :confirmed :rec', { addresses: ['192.0.2.16'] }],
+  [':=? :@? :api :confirmed :rec', { subnets: 'unknown', addresses: 'unknown' }],
+  [':=0+1c00002+1c6 :=13364 :@0 :api :confirmed :rec', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
+  [':=0*120010db800 :=1000000+215 :@0 :api :confirmed :rec', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
 ]
 for (const [entries, change] of CASES)
   test(`the report ${entries} travels among the interfaces`, () => {
@@ -37,19 +38,10 @@ for (const [entries, change] of CASES)
     assert.deepEqual(decodeHeartbeat(bytes), packet)
   })
 
-/** What each release sends about a healthy node without subnets. */
-const RELEASES = {
-  'no report': 'eth0',
-  '0.1.0': ':confirmed :prefix eth0',
-  '0.2.0': ':=0 :confirmed :prefix eth0',
-  '0.3.0': ':=0 :confirmed :prefix :rec eth0',
-  '0.4.0': ':=0 :@0 :confirmed :prefix :rec eth0',
-  '0.5.0': ':=0 :@0 :api :confirmed :prefix :rec eth0',
-}
-for (const [level, entries] of Object.entries(RELEASES))
-  test(`the level of ${entries} is ${level}`, () => {
-    assert.equal(levelOf(decodeHealth(entries.split(' ')).report), level)
-  })
+test('a report that is not complete yet still has the entries that 0.8.0 looks for', () => {
+  const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
+  assert.deepEqual(encodeHealth({ interfaces: [], report }), [':=?', ':@?', ':api', ':confirmed', ':rec'])
+})
 
 test('subnets of every length arrive', () => {
   for (let length = 8; length <= 128; length++) {
@@ -59,8 +51,8 @@ test('subnets of every length arrive', () => {
   }
 })
 
-test('entries of later releases are neither interfaces nor errors', () => {
-  assert.deepEqual(decodeHealth([':confirmed', ':later', ':prefix', ':rec', 'eth0']), {
+test('entries of other releases are neither interfaces nor errors', () => {
+  assert.deepEqual(decodeHealth([':=0', ':@0', ':api', ':confirmed', ':later', ':prefix', ':rec', 'eth0']), {
     interfaces: ['eth0'],
     report: REPORT,
   })

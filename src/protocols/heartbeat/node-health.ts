@@ -1,8 +1,10 @@
 /**
  * The wire format of a node's health, in heartbeats and in memberlist's meta: one list of names. The report follows the
- * syntax of interface names, because builds up to 0.1.0 accept nothing else in a heartbeat. Its entries begin with a
- * colon, which Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores those that it does not
- * know.
+ * syntax of interface names, because a heartbeat with any other name is refused. Its entries begin with a colon, which
+ * Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores the entries that it does not know.
+ *
+ * Speakers of 0.8.0 elect with fewer rules beside a report that lacks `:rec`, the subnets, the addresses, or both `:api`
+ * and `:noapi`. So every report has them. docs/release.md lists all that is sent only for that release.
  */
 
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
@@ -14,16 +16,13 @@ const CORDON = ':cordon'
 const PORTLESS = ':portless'
 const KUBE_PROXY = ':proxy'
 const KEEPS_CONNECTIONS = ':keep'
-/** Every speaker after 0.4.0 says one of these two. */
 const CURRENT = ':api'
 const OUTDATED = ':noapi'
 /** Followed by the tag of a link. */
 const WITHOUT_NDP = ':-'
 /** Followed by the tag of a BGPPeer. */
 const PEER_DOWN = ':!'
-/** Every release says this. Those up to 0.5.0 give a node without it no address with a prefix from a link. */
-const LINK_PREFIX = ':prefix'
-/** Every speaker that reads the controller's records from a Service's status says so. */
+/** The speaker reads the controller's records from a Service's status. */
 const STATUS_RECORDS = ':rec'
 const FAILING_PORT = /^:\d+$/
 const MAX_CACHED = 2048
@@ -57,13 +56,11 @@ function isOfReport(entry: string): boolean {
 
 function encodeReport(report: NodeReport): string[] {
   const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets), ...encodeAddresses(report.addresses)]
-  entries.push(LINK_PREFIX)
-  if (!report.ignoresStatusRecords) entries.push(STATUS_RECORDS)
+  entries.push(STATUS_RECORDS, report.outdated ? OUTDATED : CURRENT)
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
   if (report.runsKubeProxy) entries.push(KUBE_PROXY)
   if (report.keepsConnections) entries.push(KEEPS_CONNECTIONS)
-  if (report.outdated !== undefined) entries.push(report.outdated ? OUTDATED : CURRENT)
   for (const tag of report.withoutNdp ?? []) entries.push(WITHOUT_NDP + tag)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
   for (const port of report.failingPorts) entries.push(`:${port}`)
@@ -76,8 +73,6 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
   const tagsAfter = (mark: string) => entries.flatMap(entry => (entry.startsWith(mark) ? entry.slice(mark.length) : []))
   const downPeers = tagsAfter(PEER_DOWN)
   const withoutNdp = tagsAfter(WITHOUT_NDP)
-  const subnets = decodeSubnets(entries)
-  const addresses = decodeAddresses(entries)
   return {
     forwarding,
     failingPorts: entries.filter(entry => FAILING_PORT.test(entry)).map(entry => Number(entry.slice(1))),
@@ -85,12 +80,10 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     ...(entries.includes(PORTLESS) && { portless: true }),
     ...(entries.includes(KUBE_PROXY) && { runsKubeProxy: true }),
     ...(entries.includes(KEEPS_CONNECTIONS) && { keepsConnections: true }),
-    ...(entries.includes(CURRENT) && { outdated: false }),
-    ...(entries.includes(OUTDATED) && { outdated: true }),
+    outdated: entries.includes(OUTDATED),
     ...(withoutNdp.length > 0 && { withoutNdp }),
     ...(downPeers.length > 0 && { downPeers }),
-    ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),
-    ...(subnets && { subnets }),
-    ...(addresses && { addresses }),
+    subnets: decodeSubnets(entries),
+    addresses: decodeAddresses(entries),
   }
 }

@@ -31,7 +31,7 @@ export interface Heartbeat extends SpeakerStatus {
   readonly intervalMs: number
   /** Nodes whose heartbeats are missing at the sender. They confirm what the receiver misses. */
   readonly missing: readonly string[]
-  /** The checksum of the sender's ring. Absent if the sender only supports the mesh. */
+  /** The checksum of the sender's ring. A packet without one starts the mesh. */
   readonly ring?: number
   /** The sender saw a change, and wants all speakers to use the mesh. */
   readonly alert?: boolean

@@ -43,9 +43,8 @@ export function decodeAddresses(entries: readonly string[]): List {
 }
 
 function encodeList(mark: string, list: List, parse: (text: string) => Prefix | undefined): string[] {
-  if (list === undefined) return []
   const unknown = [`${mark}?`]
-  if (list === 'unknown') return unknown
+  if (list === undefined || list === 'unknown') return unknown
   const prefixes = list.flatMap(text => parse(text) ?? [])
   const pieces = prefixes.map(encodePrefix).join('').match(PIECE) ?? ['']
   return pieces.length > MAX_PIECES ? unknown : pieces.map((piece, index) => headOf(mark, index) + piece)
@@ -54,7 +53,7 @@ function encodeList(mark: string, list: List, parse: (text: string) => Prefix | 
 /** A list that cannot be read counts as unknown, so that its node is not passed over. */
 function decodeList(mark: string, entries: readonly string[], format: (prefix: Prefix) => string): List {
   const pieces = entries.filter(entry => entry.startsWith(mark)).sort()
-  if (pieces.length === 0) return undefined
+  if (pieces.length === 0) return 'unknown'
   if (!pieces.every((piece, index) => piece.startsWith(headOf(mark, index)))) return 'unknown'
   const text = pieces.map(piece => piece.slice(mark.length + 1)).join('')
   const words = text.match(SUBNET) ?? []

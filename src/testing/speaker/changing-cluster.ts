@@ -13,7 +13,7 @@ import { RECORDS } from '../../core/kubernetes/service-records.ts'
 import { FakeRandom } from '../system/fake-random.ts'
 import { type Bench, node, service, slice } from './announce-setup.ts'
 import { anAdvertisement, aPool } from './cluster-state.ts'
-import { AS_RELEASE, aReport } from './reports.ts'
+import { aReport } from './reports.ts'
 
 export const ALL_NODES = ['node-a', 'node-b', 'node-c', 'node-d', 'node-e']
 const SERVICES = Array.from({ length: 16 }, (_, index) => index)
@@ -85,7 +85,7 @@ export class ChangingCluster {
     membership.setInterfaces(name, this.#has('no list of interfaces') ? undefined : usable)
   }
 
-  /** Undefined for upstream's speaker. The speaker of node-a is the one under test, so it is of this release. */
+  /** Undefined for upstream's speaker. The speaker of node-a is the one under test, so it is ours. */
   #reportOf(name: string): NodeReport | undefined {
     const report = aReport({
       forwarding: this.#has('kube-proxy failed') ? 'failed' : 'confirmed',
@@ -98,8 +98,7 @@ export class ChangingCluster {
       addresses: this.#ownAddresses('floating address'),
     })
     if (name === 'node-a') return report
-    if (this.#has('upstream')) return undefined
-    return this.#has('earlier release') ? { ...report, ...this.#pick(Object.values(AS_RELEASE)) } : report
+    return this.#has('upstream') ? undefined : report
   }
 
   #ownAddresses(trouble: string): string[] {

@@ -206,7 +206,7 @@ export class DhcpClients {
   }
 
   #hear(name: string, heard: Heard): boolean {
-    // A speaker of a build before 0.1.0 still answers for an address whose lease was lost a moment ago.
+    // Another speaker may still answer for an address whose lease was lost a moment ago.
     if (heard.kind === 'claimed' && this.#options.membership.speakerOf?.(heard.by) !== undefined) return false
     for (const client of this.#clients.values()) if (client.lease.interface === name && client.hear(heard)) return true
     return false

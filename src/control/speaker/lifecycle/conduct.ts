@@ -81,8 +81,8 @@ export function conductOf(state: State, facts: Facts): Conduct {
     heldRoutes: heldRoutesOf(state, facts),
     staleness,
     standing: {
-      // A node in a minority announces nothing, so a speaker that still hears it must not elect it. It says `held`
-      // because older releases understand that.
+      // A node in a minority announces nothing, so a speaker that still hears it must not elect it. The word `held`
+      // has that effect.
       held: holdDown.at === 'held' || isolation.fromMajority !== undefined,
       stable: holdDown.at === 'stable',
       isolated: staleness !== undefined,

@@ -2,11 +2,18 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type NodeReport, peerTag } from '../../../core/announcement/index.ts'
 import { parseMac } from '../../../core/ip/index.ts'
+import { aReport } from '../../../testing/speaker/reports.ts'
 import { fitHealth } from './fit-health.ts'
 import { readMeta, writeMeta } from './meta.ts'
 
 const MACS = [1, 2, 3].map(last => parseMac(`02:00:00:00:00:0${last}`)!)
-const REPORT: NodeReport = { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }
+const REPORT = aReport({
+  forwarding: 'assumed',
+  failingPorts: [31000],
+  drainCordoned: true,
+  subnets: 'unknown',
+  addresses: 'unknown',
+})
 
 function received(interfaces: string[], report: NodeReport | undefined) {
   const health = fitHealth({ interfaces, report })

@@ -7,13 +7,13 @@ import { MembershipSetup } from '../../../testing/speaker/membership-setup.ts'
 test('interfaces, report and MACs are published once, and count for this speaker at once', async () => {
   const setup = await new MembershipSetup({ heartbeats: undefined }).start()
   const { membership, gossip } = setup
-  const report = { forwarding: 'confirmed', failingPorts: [31_000], drainCordoned: false } as const
+  const report = { forwarding: 'confirmed', failingPorts: [31_000], drainCordoned: false, outdated: false } as const
   const mac = parseMac('02:00:00:00:00:01')!
   for (const events of [['NodeUpdate a'], []]) {
     membership.publish(['eth0'])
     assert.deepEqual(membership.interfaces().get('a'), new Set(['eth0']))
     membership.report(report)
-    assert.deepEqual(membership.reports().get('a'), { ...report, addresses: [] })
+    assert.deepEqual(membership.reports().get('a'), { ...report, subnets: 'unknown', addresses: [] })
     membership.identify([mac])
     assert.deepEqual([membership.speakerOf(mac), gossip.length, setup.eventsIn(10)], ['a', 3, events])
   }

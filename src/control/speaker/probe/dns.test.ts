@@ -35,7 +35,7 @@ for (const [name, replies, expected, queries] of CASES)
   test(`DNS: ${name}`, async () => {
     const { answersDns, isOpen, sent } = await probeUdp(53, 53, replies)
     assert.deepEqual([answersDns, sent.length], [expected, queries])
-    assert.ok(isOpen, 'metallbctl up to 0.4.0 would report a failure')
+    assert.ok(isOpen, 'silence does not show that the port is closed')
   })
 
 test('the query goes only to port 53 of the Service or of the Pod', async () => {

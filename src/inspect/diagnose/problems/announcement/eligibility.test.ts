@@ -76,10 +76,10 @@ testPhase('announcement', [
     TAKES_LESS,
   ],
   [
-    'it is drained, among older speakers',
+    'it is drained, among speakers of upstream',
     () => aboutNode({ objects: drained, speaker: { reports: { n1: FORWARDING, n2: FORWARDING } } }),
     `${DRAINED}, but layer 2 ignores that, because the speakers on n3 ` +
-      `are upstream's or of an earlier release, and elect without this rule`,
+      `are upstream's or send no report, and elect without this rule`,
   ],
   [
     'it is drained, without memberlist',

@@ -40,7 +40,7 @@ function findingAbout(pod: PodResource, { cluster, clues, answers: { views } }: 
       node: scope,
       fix: adviceAgainst('memberlistAddressLost'),
     })
-  // Earlier releases and upstream do not report it.
+  // A speaker that cannot be queried, such as upstream's, does not report the lost address.
   if (!views.some(({ speaker }) => speaker.members?.includes(node) === false)) return undefined
   const { podIP } = pod.status ?? {}
   const addresses = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === node)?.status?.addresses ?? []
