@@ -3,11 +3,11 @@ import * as z from 'zod/mini'
 import type { BgpRole } from '../core/config/index.ts'
 import type { Family } from '../core/ip/index.ts'
 import type { LivenessState } from '../ports/index.ts'
-import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
+import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'
 import { reach } from './probe.ts'
 
 /**
- * Why a session is not established, where one of these is known. Speakers of builds before 0.1.0 send none.
+ * Why a session is not established, where one of these is known.
  *
  * - `notStarted`: the node cannot use the BGPPeer, or its interface, and does not connect.
  * - `noGateway`: the BGPPeer stands for the default gateways, and the node has none.
@@ -181,7 +181,7 @@ const neighbor = fields({
 })
 export type NeighborState = TypeOf<typeof neighbor>
 
-export const bgpSessions = fields({ neighbors: z.array(renamed('prefixesSent', 'prefixesTold', neighbor)) })
+export const bgpSessions = fields({ neighbors: z.array(neighbor) })
 
 /**
  * What became of a connection to a router. `open`: it has sent its OPEN. `closed`: it has ended the connection instead.
@@ -238,7 +238,7 @@ export const routerTests = fields({
   bfd: z.array(bfdTest),
   /** In the modes with FRR: the routers to which FRR or another program on the node has a lasting connection. */
   connected: z.optional(texts),
-  /** The node's routes to these routers. Absent before 0.1.0. */
+  /** The node's routes to these routers. */
   reach: z.optional(z.array(reach)),
 })
 export type RouterTests = TypeOf<typeof routerTests>

@@ -14,7 +14,7 @@ export function word<T extends string>(): z.ZodMiniType<T> {
   return text as z.ZodMiniType<string> as z.ZodMiniType<T>
 }
 
-/** An object in which builds before 0.1.0 have the field `name` only under its `former` name. */
+/** An object in which stored bundles may have the field `name` only under its `former` name. */
 export function renamed<S extends z.ZodMiniType>(name: string, former: string, schema: S) {
   const withName = (value: unknown) =>
     typeof value === 'object' && value !== null && former in value

@@ -31,7 +31,7 @@ const connection = fields({
   /** The node of the endpoint. */
   on: z.optional(text),
   isOpen: flag,
-  /** Whether an endpoint of UDP port 53 has replied to a DNS query. Speakers up to 0.4.0 send no query. */
+  /** Whether an endpoint of UDP port 53 has replied to a DNS query. */
   answersDns: z.optional(flag),
   /** If there was a connection to an endpoint: the node's route to it. */
   interface: z.optional(text),
@@ -90,7 +90,7 @@ const facingInterface = fields({
   /** Without an IPv4 address on the interface, the loose filter is as strict as the strict one. */
   lacksIpv4: z.optional(flag),
   isForwarding: flag,
-  /** Some Wi-Fi drivers drop broadcasts. Also served as `isDeaf`. */
+  /** Some Wi-Fi drivers drop broadcasts. */
   dropsBroadcasts: flag,
   /** `excludel2.yaml` keeps the speaker from answering there. */
   isExcluded: z.optional(flag),

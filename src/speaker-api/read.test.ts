@@ -30,7 +30,7 @@ const neighbor = {
   sent: { open: 1 },
   received: {},
   prefixesWanted: 0,
-  prefixesTold: 0,
+  prefixesSent: 0,
   prefixesReceived: 0,
   config: {
     myAsn: 64500,
@@ -50,14 +50,9 @@ test('optional fields may be absent, and unknown fields of newer speakers are ke
     verdict: undefined,
     weather: 'fine',
   })
-  const newer = { ...neighbor, prefixesSent: 0, remoteAs: 'auto', weather: 'fine' }
+  const newer = { ...neighbor, remoteAs: 'auto', weather: 'fine' }
   const answer = { node: 'n1', bgp: { neighbors: [newer] }, speaker: 'anything' }
   assert.deepEqual(readSessions(answer), answer)
-})
-
-test('speakers of builds before 0.1.0 have only prefixesTold', () => {
-  const { bgp } = readSessions({ node: 'n1', bgp: { neighbors: [{ ...neighbor, prefixesTold: 7 }] } })
-  assert.deepEqual(bgp.neighbors, [{ ...neighbor, prefixesTold: 7, prefixesSent: 7 }])
 })
 
 const { interfaces: _interfaces, ...withoutInterfaces } = view.speaker

@@ -27,19 +27,18 @@ const speakerView = fields({
     drainCordoned: z.optional(flag),
     balanced: z.optional(flag),
   }),
-  /** Absent up to 0.2.0. */
   state: z.optional(word<SpeakerStateName>()),
-  /** Why it decides nothing yet; absent if it does. */
+  /** Why the speaker decides nothing yet; absent if it does. */
   waiting: z.optional(text),
   /** Nodes whose speaker runs; absent if membership is off and every Node counts. */
   members: z.optional(texts),
   /** Members in hold-down. */
   held: texts,
-  /** Present if it sees too few speakers to announce by layer 2. */
+  /** Present if the speaker sees too few speakers to announce by layer 2. */
   minority: z.optional(fields({ seen: count, expected: count })),
   /** Usable interfaces that members publish. */
   interfaces: z.record(text, texts),
-  /** What members say about their nodes. Absent before 0.1.0. */
+  /** What members say about their nodes. */
   reports: z.optional(
     z.record(
       text,
@@ -53,13 +52,12 @@ const speakerView = fields({
         outdated: z.optional(flag),
         withoutNdp: z.optional(texts),
         downPeers: z.optional(texts),
-        ignoresStatusRecords: z.optional(z.literal(true)),
         subnets: z.optional(z.union([texts, z.literal('unknown')])),
         addresses: z.optional(z.union([texts, z.literal('unknown')])),
       }),
     ),
   ),
-  /** Present if its own node fails kube-proxy's health check. */
+  /** Present if the speaker's own node fails kube-proxy's health check. */
   notForwarding: z.optional(reason),
 })
 export type SpeakerView = TypeOf<typeof speakerView>
@@ -80,7 +78,7 @@ const configStatus = fields({
   since: z.optional(text),
   /** Why the newest configuration is not in force. Absent if it is. */
   refused: z.optional(text),
-  /** The same as fields, if it has one of their codes. Absent in release 0.1.0. */
+  /** The same as fields, if it has one of their codes. */
   refusal: z.optional(configRefusal),
   /**
    * Objects that differ between the configuration in force and the cluster, as `IPAddressPool blue changed`. Sorted.
@@ -104,9 +102,9 @@ const decision = { node: text, announces: flag, reasons }
 const speakerVerdict = fields({
   layer2: fields({ ...decision, interfaces: z.union([texts, z.literal('all')]), score: count }),
   bgp: fields({ ...decision, warnings: reasons, prefixes: texts, peers: texts }),
-  /** For the Service's layer 2 addresses. Absent up to 0.2.0. */
+  /** For the Service's layer 2 addresses. */
   role: z.optional(word<Layer2Role>()),
-  /** Absent if the node does not answer for the Service, and up to 0.4.0. */
+  /** Absent if the node does not answer for the Service. */
   clients: z.optional(clientsView),
   /** Addresses announced now. */
   announced: fields({ bgp: texts, layer2: texts }),
@@ -115,7 +113,7 @@ export type SpeakerVerdict = TypeOf<typeof speakerVerdict>
 
 const sessionView = fields({
   peer: text,
-  /** The router's address on this node, or the interface of an unnumbered peer. Absent before 0.1.0. */
+  /** The router's address on this node, or the interface of an unnumbered peer. */
   address: z.optional(text),
   /** The same, if it is a default gateway. The BGPPeer then has a session for each. */
   gateway: z.optional(text),
@@ -123,12 +121,12 @@ const sessionView = fields({
   localAddress: z.optional(text),
   /** As in RFC 4271 section 8.2.2, or `unknown` if frr-k8s has the session and does not report it. */
   state: text,
-  /** Why it is not established. */
+  /** Why the session is not established. */
   why: z.optional(text),
   ...sessionTrouble,
   /** The Service's prefixes that the peer does not get, and why. */
   notSent: texts,
-  /** The same as fields. Absent if there are none, and in release 0.1.0. */
+  /** The same as fields. Absent if there are none. */
   unsent: z.optional(z.array(fields({ prefix: text, reason: fields(explanation) }))),
   /** The state of BFD, if the peer has a BFD profile. */
   bfd: z.optional(text),
@@ -143,7 +141,7 @@ const refusedPacket = fields({
   protocol: word<'memberlist' | 'heartbeat'>(),
   /** The protocol's error code, such as `BAD_KEY`. */
   code: text,
-  /** The source address of the last one. Release 0.1.0 adds the port for TCP. */
+  /** The source address of the last one. */
   from: text,
 })
 export type RefusedPacket = TypeOf<typeof refusedPacket>
@@ -180,7 +178,6 @@ const common = {
   node: text,
   speaker: speakerView,
   configuration: configStatus,
-  /** Absent up to 0.3.0. */
   learned: z.optional(learned),
   refusedPackets: z.optional(z.array(refusedPacket)),
   /** The address that memberlist is bound to, if no interface of the node has it any more. */
@@ -205,7 +202,7 @@ export const serviceView = fields({
   verdict: z.optional(speakerVerdict),
   /** Includes the peers that get the Service's prefixes. */
   sessions: z.array(sessionView),
-  /** Of all established sessions of the node. Absent in 0.4.0 and earlier. */
+  /** Of all established sessions of the node. */
   timers: z.optional(z.array(sessionTimers)),
 })
 export type ServiceView = TypeOf<typeof serviceView>

@@ -1,4 +1,4 @@
-/** The routes that a peer does not get: as fields, and as the sentences that release 0.1.0 writes and reads. */
+/** The routes that a peer does not get: as fields, and as sentences. Bundles of 0.1.0 have only the sentences. */
 import type { SessionView } from './state.ts'
 
 type UnsentFields = Pick<SessionView, 'notSent' | 'unsent'>

@@ -125,7 +125,6 @@ function refusal({ statusCode: status = 0, headers }: IncomingMessage, path: str
         { status },
       )
     default: {
-      // Builds before 0.1.0 send no code. Their text says that authentication or authorization failed.
       const isUnchecked = headers[ERROR_HEADER] === ACCESS_NOT_CHECKED
       const why = isUnchecked ? 'it cannot check your permissions with the API server' : text.slice(0, 200)
       return new KubeError('SERVER', `HTTP status ${status}: ${why}`, { status })

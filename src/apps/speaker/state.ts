@@ -5,7 +5,7 @@ import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import { type BgpProtocol, type Connections, correctionsOf, negotiatedTimers } from '../../control/speaker/bgp/index.ts'
 import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
-import type { Learned, NeighborState, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
+import type { Learned, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 import type { MembershipTroubles } from './membership.ts'
 
 export interface StateSources {
@@ -43,7 +43,7 @@ export function stateRoute(sources: StateSources): HttpHandler {
     if (service === null) {
       const corrected = neighbors.map(one => {
         const { why, ...correction } = corrections.get(one.address) ?? {}
-        return { ...withFormerName(one), ...correction, ...(why && { missing: why }) }
+        return { ...one, ...correction, ...(why && { missing: why }) }
       })
       return json({ ...common, bgp: { neighbors: corrected.map(dated) } })
     }
@@ -55,11 +55,6 @@ export function stateRoute(sources: StateSources): HttpHandler {
 
 function json(state: SpeakerState | ServiceView) {
   return { status: 200, body: `${JSON.stringify(state)}\n`, type: 'application/json' }
-}
-
-/** Scripts and metallbctl before 0.1.0 read `prefixesTold`. */
-function withFormerName(neighbor: NeighborState) {
-  return { ...neighbor, prefixesTold: neighbor.prefixesSent }
 }
 
 function serviceView(key: string, { announcing, bgp }: StateSources): Pick<ServiceView, 'verdict' | 'sessions'> {

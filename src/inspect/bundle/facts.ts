@@ -38,7 +38,7 @@ const MAX_LENGTH = 64 * MIB
 const TOO_LONG = `this file is larger than ${MAX_LENGTH / MIB} MiB, which is the limit for it`
 
 /**
- * Answers are read as if they came from the speakers, because builds before 0.1.0 have other names for some fields.
+ * Answers are read as if they came from the speakers, because bundles from before 0.1.0 have other field names.
  * @throws UnreadableFile
  */
 export function readBundleFacts(text: string, file: string): BundleFacts {

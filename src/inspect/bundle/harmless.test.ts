@@ -18,7 +18,6 @@ router bgp 64512
  neighbor 192.0.2.1 passive ${SECRET}
 ! the key is ${SECRET}`
 const SAID = `% Unknown command:  key-strng ${SECRET}\n% Unknown command: neighbor 192.0.2.1 port 179\n${SECRET}`
-const REFUSAL = `node "n1": FRR refused its configuration: ${SAID}`
 const annotations = { 'kapp.k14s.io/original': `{"pw":"${SECRET}"}`, 'metallb.io/mine': SECRET, 'metallb.io/med': '5' }
 
 const places: [place: string, object: KubeObject, kept: string][] = [
@@ -47,7 +46,6 @@ const places: [place: string, object: KubeObject, kept: string][] = [
     }),
     '"success"',
   ],
-  ['an event', object('v1', 'Event', named('e'), { message: REFUSAL }), 'Unknown command: neighbor 192.0.2.1 port 179'],
   [
     'a condition about sharing',
     object('v1', 'Service', named('web'), { status: { message: `has sharing key "${SECRET}", not "a\\"${SECRET}"` } }),
@@ -79,12 +77,7 @@ for (const [place, given, kept] of places)
 
 const json = (fields: object) => JSON.stringify({ level: 'error', ...fields })
 const logs: [what: string, isOwn: boolean, lines: string, kept: string][] = [
-  [
-    'a speaker',
-    true,
-    `${json({ op: 'reload-validate', output: SAID })}\n${json({ error: REFUSAL })}`,
-    'reload-validate',
-  ],
+  ['a speaker', true, json({ op: 'reload-validate', output: SAID }), 'reload-validate'],
   ['the reloader', false, `Applying the configuration file\n${SAID}\n[' key-string ${SECRET}',`, 'Applying the'],
   ['frr-k8s', false, json({ msg: 'applying', config: EXTRAS }), 'applying'],
   [
@@ -103,12 +96,6 @@ for (const [what, isOwn, lines, kept] of logs)
     const log = lines.replace(/^/gm, '2026-01-01T10:00:00.123456789Z ')
     expectMasked(bundle.redactLog(log, isOwn), kept)
   })
-
-test("what FRR said is masked in a speaker's state and in a diagnosis", () =>
-  expectMasked(bundle.redactJson(JSON.stringify({ sessions: [{ why: REFUSAL, state: 'idle' }] })), 'idle'))
-
-test('what FRR said is masked where a diagnosis quotes it as one clause', () =>
-  expectMasked(bundle.redactJson(JSON.stringify({ cause: REFUSAL.replaceAll(': ', ', ') })), 'FRR'))
 
 test('a line of bgpextras that is not harmless is removed wherever else it is quoted', () => {
   const secrets = bundle.knownSecrets([places[3]![1]], text => text)

@@ -3,7 +3,6 @@
 import { maskConfiguration, maskOutput, REDACTED } from '../../control/speaker/frr/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { isHarmlessAnnotation, isHarmlessVariable, isOwnContainer, maskArgument } from './harmless.ts'
-import { maskOldQuotation } from './old-quotations.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -56,7 +55,7 @@ const FRR_OUTPUT_FIELDS = ['lastReloadResult', 'lastConversionResult', 'output']
 
 /** `object` is the Kubernetes object that the value is part of. */
 function redactValue(value: unknown, object?: KubeObject): unknown {
-  if (typeof value === 'string') return redactText(maskOldQuotation(value))
+  if (typeof value === 'string') return redactText(value)
   if (Array.isArray(value)) return value.map(item => redactValue(item, object))
   if (typeof value !== 'object' || value === null) return value
   const { name } = value as Fields
@@ -88,10 +87,10 @@ function mapValues<T>(fields: Readonly<Record<string, T>>, change: (key: string,
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, change(key, value)]))
 }
 
-/** For the state of a speaker, a diagnosis and other files in JSON. Other text counts as one message. */
+/** For the state of a speaker, a diagnosis and other files in JSON. Other text stays as it is. */
 export function redactJson(text: string): string {
   const value = objectIn(text)
-  return value === undefined ? maskOldQuotation(text) : `${JSON.stringify(redactValue(value), null, 2)}\n`
+  return value === undefined ? text : `${JSON.stringify(redactValue(value), null, 2)}\n`
 }
 
 /**
@@ -108,7 +107,7 @@ export function redactLog(log: string, isOwn: boolean): string {
     const time = /^\d{4}-\d\d-\d\dT\S+ /.exec(line)?.[0] ?? ''
     const text = line.slice(time.length)
     const fields = objectIn(text)
-    if (fields === undefined) return time + (isOwn ? maskOldQuotation(text) : maskOutput(text))
+    if (fields === undefined) return time + (isOwn ? text : maskOutput(text))
     const kept = mapValues(fields, (key, value) => (isOwn || COMMON_LOG_FIELDS.includes(key) ? value : REDACTED))
     return time + JSON.stringify(redactValue(kept))
   })

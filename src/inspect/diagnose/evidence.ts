@@ -20,7 +20,7 @@ export interface Evidence extends Access {
   readonly logs?: Readonly<Record<string, readonly LogLine[]>>
   /** By Pod of MetalLB that is ready, and does not answer or act: its last errors. */
   readonly loggedErrors?: Readonly<Record<string, readonly LoggedError[]>>
-  /** The same as sentences. Bundles of release 0.1.0 have only these. */
+  /** Bundles of release 0.1.0 have these sentences instead. */
   readonly complaints?: Readonly<Record<string, readonly string[]>>
   /** If the Service selects no Pod: the one whose labels come nearest. */
   readonly nearestPod?: { readonly name: string; readonly labels: Labels }

@@ -17,8 +17,8 @@ export const CONTROLLER_LEASE = 'metallb-controller'
 type Reading = Pick<LiveCluster, 'kube' | 'clock' | 'namespace'>
 
 /**
- * The controller's Lease if it has expired and is not renewed. A controller of 0.6.0 dates it by its node's clock,
- * so an expired Lease is read a second time. Empty too if the user may not read the Lease. @throws KubeError
+ * The controller's Lease if it has expired and is not renewed. The clocks of its holder and of this machine may
+ * differ, so an expired Lease is read twice. Empty too if the user may not read the Lease. @throws KubeError
  */
 export async function leaseTroubleIn(
   live: Reading,

@@ -58,7 +58,7 @@ type PathQuery = { readonly service: string; readonly endpoints?: string }
 
 export type PacketQuery = Partial<Record<'via' | 'as' | 'ping' | 'id' | 'first' | 'syns' | 'udpPaths', string>>
 
-/** What only `diagnose` needs. Builds before 0.1.0 ignore it. */
+/** What only `diagnose` needs. */
 export interface StateQuery {
   /** Adds the objects that the speaker's configuration was made from. */
   readonly generations?: boolean

@@ -1,4 +1,4 @@
-# Release 0.1.0 gives only a sentence, which is quoted whole.
+# A bundle of 0.1.0 has only a sentence, which is quoted whole.
 base: controller-may-not-write-the-status
 clues loggedErrors: null
 clues complaints controller-0:

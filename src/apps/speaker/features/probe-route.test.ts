@@ -103,10 +103,10 @@ async function probe(addresses: readonly string[], query = '') {
 }
 
 for (const query of ['', '?service=shop/web'])
-  test(`the answer to "${query}" fits the schema, and has the field that builds before 0.1.0 need`, async () => {
+  test(`the answer to "${query}" fits the schema`, async () => {
     const answer = await speakerFor([POD]).ask(query)
     const { interfaces } = query === '' ? readNodeFacts(answer) : readProbeAnswer(answer)
-    assert.deepEqual([interfaces[0]?.dropsBroadcasts, answer.interfaces[0].isDeaf], [false, false])
+    assert.equal(interfaces[0]?.dropsBroadcasts, false)
   })
 
 test('a probe reaches Pods and nodes, and the Service that leads to them', async () => {

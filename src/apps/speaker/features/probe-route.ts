@@ -36,7 +36,6 @@ import {
   type AddressProbe,
   type ClientAnswer,
   LAST_FIRST_ID,
-  type NodeFacts,
   type ProbeAnswer,
   type RouterTests,
 } from '../../../speaker-api/index.ts'
@@ -72,7 +71,7 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
     return ADDRESS_LISTS.some(name => query.has(name)) ? clientProbe(query, sending) : serviceProbe(query, sources)
   }
   const route: HttpHandler = async ({ searchParams: query, search }) => {
-    if (search === '') return json(withFormerName(nodeFacts(sources)))
+    if (search === '') return json(nodeFacts(sources))
     if (sources.activeTests === false) return NO_ACTIVE_TESTS
     if (query.has('capture')) return capture(query, captures, sources)
     if (query.has('trace')) return trace(query, traces, sources)
@@ -113,18 +112,13 @@ async function routerProbe(sources: ProbeSources): Promise<RouterTests> {
   }
 }
 
-/** metallbctl before 0.1.0 refuses an interface without `isDeaf`. */
-function withFormerName<T extends NodeFacts>(facts: T): T {
-  return { ...facts, interfaces: facts.interfaces.map(one => ({ ...one, isDeaf: one.dropsBroadcasts })) }
-}
-
 function json(value: object) {
   return { status: 200, body: `${JSON.stringify(value)}\n`, type: 'application/json' }
 }
 
 /**
  * `capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service. Never
- * answers 400, by which metallbctl knows a release that cannot capture.
+ * answers 400, which metallbctl of 0.8.0 takes for a speaker that cannot capture.
  */
 function capture(query: URLSearchParams, captures: Captures, sources: ProbeSources) {
   const key = query.get('capture') ?? ''
@@ -196,7 +190,7 @@ function addressProbe(query: URLSearchParams, sources: ProbeSources): Probe {
  */
 function serviceProbe(query: URLSearchParams, sources: ProbeSources): Probe {
   const subject = testedService(query, sources)
-  return typeof subject === 'string' ? subject : async () => withFormerName(await probeService(subject, sources))
+  return typeof subject === 'string' ? subject : () => probeService(subject, sources)
 }
 
 /** Packets reach only endpoints on nodes and in their Pod ranges. `endpoints=ADDRESS,…` allows more, `any` all. */

@@ -27,7 +27,7 @@ function running(
     const isOwn = ({ node }: { node: string }) => name === `speaker-${node}`
     const view = speakers.views.find(isOwn)
     if (path.startsWith(STATE)) return view && { ...view, bgp: { neighbors: [] } }
-    if (path.includes('trace=')) throw new KubeError('NOT_FOUND', 'no trace') // as in earlier releases
+    if (path.includes('trace=')) throw new KubeError('NOT_FOUND', 'no trace')
     const answer = probed(changes).probes.answers.find(isOwn)!
     if (path.includes('via=')) return { ...answer, attempts: [{ via: IP, address: IP, port: 80, answer: 'accepted' }] }
     if (answer.node === 'n1' && path.includes(WEB)) speakers.arpRequests += 2

@@ -70,10 +70,8 @@ function lastingIn(lines: readonly string[]): Entry[] {
   return entries.filter((entry, index) => !entries.slice(index).some(later => isRecoveryFrom(entry, later)))
 }
 
-/** Up to 0.3.0 only a watch logs when it works again, and without the field `recovered`. */
 function isRecoveryFrom(complaint: Entry, later: Entry): boolean {
-  const isRecovery =
-    later.recovered === true || later.fallback === true || (later.op === 'watch' && later.level === 'info')
+  const isRecovery = later.recovered === true || later.fallback === true
   return isRecovery && ['op', 'resource', 'service'].every(field => later[field] === complaint[field])
 }
 

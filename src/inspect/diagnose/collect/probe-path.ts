@@ -30,7 +30,7 @@ const GENTLE_UDP_SENDERS = 2
 const LATE_REPLY = 'its ARP or NDP reply came too late'
 const MAX_SILENT = 4
 
-/** Speakers that did not answer before are not queried again. Those of earlier releases refuse the trace. */
+/** Speakers that did not answer before are not queried again. */
 export async function probePath(subject: PathFacts, tests: PathTests): Promise<Probes> {
   tests.onStep?.('Testing the path')
   let probes = await testFromNodes(new Round(subject, tests, 0), true)

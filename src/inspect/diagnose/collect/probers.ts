@@ -20,7 +20,7 @@ export interface Probes {
   readonly attempts?: readonly Attempt[]
   /** The same for packets that were sent to BGP routers. `through` is the name of the peer. */
   readonly viaRouters?: readonly Attempt[]
-  /** Where series of such packets ended. Absent if the speakers are of an earlier release. */
+  /** Where series of such packets ended. Absent if no speaker has traced them. */
   readonly traced?: readonly Traced[]
   /** Why no packets were sent in the name of other hosts. */
   readonly spoofingRefused?: string

@@ -132,8 +132,9 @@ test('logs of ready Pods are read for a Service without address, and for a silen
   const silent = { views: [], silent: [{ node: 'n2', error: 'no answer' }] }
   const waiting = { metadata: { namespace: 'shop', name: 'web' }, spec: { type: 'LoadBalancer' as const } }
   const cluster = { ...aCluster(), services: [waiting] }
-  const { complaints = {} } = await evidenceAboutComplaints(reading({}, log), cluster, 'shop/web', silent)
-  assert.deepEqual(Object.values(complaints), [['no watch', 'not written'], ['no watch']])
+  const { loggedErrors = {} } = await evidenceAboutComplaints(reading({}, log), cluster, 'shop/web', silent)
+  const messages = Object.values(loggedErrors).map(errors => errors.map(({ msg }) => msg))
+  assert.deepEqual(messages, [['no watch', 'not written'], ['no watch']])
   assert.deepEqual(
     await evidenceAboutComplaints(reading({}, log), aCluster(), 'shop/web', { views: [], silent: [] }),
     {},

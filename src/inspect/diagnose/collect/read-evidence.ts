@@ -16,7 +16,6 @@ import {
   type Silent,
   tried,
 } from '../../source/index.ts'
-import { wholeLine } from '../causes/daemon-errors.ts'
 import { controllersNotDeleted, hasRestarted } from '../causes/pod-trouble.ts'
 import type { Backend, Evidence } from '../evidence.ts'
 import { endpointsOf, speakerOn } from '../facts.ts'
@@ -164,11 +163,7 @@ export async function evidenceAboutComplaints(
     ...read('speaker', node => !absent.has(node) && doubtful.some(one => one.node === node)),
   ])
   const errors = found.filter(([, lines]) => lines.length > 0)
-  if (errors.length === 0) return {}
-  return {
-    loggedErrors: Object.fromEntries(errors),
-    complaints: Object.fromEntries(errors.map(([pod, lines]) => [pod, lines.map(wholeLine)])),
-  }
+  return errors.length === 0 ? {} : { loggedErrors: Object.fromEntries(errors) }
 }
 
 /** `selected`: the Pods that the Service selects. */

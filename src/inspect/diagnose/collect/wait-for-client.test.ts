@@ -6,7 +6,7 @@ import { aCluster, aView, IP, VIEWS } from '../../../testing/inspect/diagnosis.t
 import type { SpeakerClient } from '../../source/index.ts'
 import { waitForClient } from './wait-for-client.ts'
 
-/** The speaker on n3 is of an earlier release. A client reaches n1 at `connectsAtMs`. */
+/** The speaker on n3 does not know the Service. A client reaches n1 at `connectsAtMs`. */
 async function waited(connectsAtMs: number, views = VIEWS) {
   let nowMs = 0
   const after: Clock['after'] = (ms, callback) => {
@@ -23,7 +23,7 @@ async function waited(connectsAtMs: number, views = VIEWS) {
       node,
       state:
         node === 'n3'
-          ? new KubeError('SERVER', 'there is no Service', { status: 400 })
+          ? new KubeError('SERVER', 'there is no Service', { status: 422 })
           : { node, neighbors: [], clients: node === 'n1' && syn.ageMs >= 0 ? [syn] : [] },
     }))
   }
@@ -33,11 +33,11 @@ async function waited(connectsAtMs: number, views = VIEWS) {
   return { steps, captured: await waitForClient(live, 'default/web', gathered, waiting) }
 }
 
-test('the user is asked once the speakers listen, and an earlier release is not asked again', async () => {
+test('the user is asked once the speakers listen, and one that refuses is not asked again', async () => {
   const { steps, captured } = await waited(Number.POSITIVE_INFINITY)
   const request = `Connect to ${IP}, port 80, from the client now. Waiting up to 10 s.`
   assert.deepEqual([...new Set(steps)], ['start n1,n2,n3', request, 'read n1,n2', 'stop n1,n2'])
-  assert.deepEqual(captured?.silent, [{ node: 'n3', error: 'it is of an earlier release' }])
+  assert.deepEqual(captured?.silent, [{ node: 'n3', error: 'there is no Service' }])
   assert.equal(captured.seconds, 10)
 })
 

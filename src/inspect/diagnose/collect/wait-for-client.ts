@@ -1,6 +1,6 @@
-import { KubeError, sleep } from '../../../ports/index.ts'
+import { sleep } from '../../../ports/index.ts'
 import type { CaptureAnswer } from '../../../speaker-api/index.ts'
-import { answeredAmong, type LiveCluster, type SpeakerAnswer, silentAmong } from '../../source/index.ts'
+import { answeredAmong, type LiveCluster, silentAmong } from '../../source/index.ts'
 import { addressesOf, type Captured, type ServiceFacts, serviceNamed } from '../facts.ts'
 import { SETTLED_MS } from '../path/sources/capture.ts'
 import { isAnnouncing } from './probers.ts'
@@ -31,7 +31,7 @@ export async function waitForClient(
   const querySpeakers = async (step: 'start' | 'read' | 'stop', among: readonly { readonly node: string }[]) => {
     const pods = (cluster.pods ?? []).filter(({ spec }) => among.some(({ node }) => node === spec?.nodeName))
     const replies = await speakers.capture(pods, { capture: key, id, step, client })
-    silent.push(...silentAmong(replies.map(withRelease)))
+    silent.push(...silentAmong(replies))
     return answeredAmong(replies)
   }
   let seen = await querySpeakers('start', answers.views)
@@ -51,12 +51,6 @@ function targetOf(key: string, { cluster }: ServiceFacts): string | undefined {
   const addresses = service ? addressesOf({ service }) : []
   const ports = new Set((service?.spec?.ports ?? []).map(({ port }) => port))
   return addresses.length === 0 ? undefined : `${addresses.join(' or ')}, port ${[...ports].join(' or ')},`
-}
-
-/** An earlier release takes the request for a probe that names no Service, and calls it a bad request. */
-function withRelease<T>({ node, state }: SpeakerAnswer<T>): SpeakerAnswer<T> {
-  const isEarlier = state instanceof KubeError && state.status === 400
-  return { node, state: isEarlier ? new KubeError('NOT_FOUND', 'it is of an earlier release') : state }
 }
 
 /** Routers also ask for addresses by themselves, so only the ARP request of a named client ends the wait. */

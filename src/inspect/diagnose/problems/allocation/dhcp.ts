@@ -1,7 +1,6 @@
 /** Problems of a Service whose address a DHCP server hands out. */
 import { DHCP_INTERFACE_ANNOTATION, dhcpLeases, parseService } from '../../../../api/index.ts'
 import { type DhcpLease, type LeaseProblem, leaseText } from '../../../../core/dhcp/index.ts'
-import { shortList } from '../../../../core/text/words.ts'
 import { leasesOf } from '../../../source/index.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
@@ -44,21 +43,6 @@ export const DHCP = defineProblems([
           ? warn('the DHCP server does not renew the lease', { cause: lease.problem.message, ...detailsOf(lease) })
           : [],
       ),
-  },
-  {
-    code: 'speakerIgnoresLeases',
-    check: 'dhcp-lease',
-    seen: 'the pool uses DHCP, and a speaker is of a release without it',
-    sparesTraffic: true,
-    service(subject) {
-      // Reports came with the same release as DHCP.
-      const older = subject.answers.views.filter(({ speaker }) => speaker.reports === undefined)
-      if (older.length === 0 || !usesDhcp(subject)) return undefined
-      return warn(`a speaker of an earlier release runs on ${shortList(older.map(({ node }) => node))}`, {
-        cause: 'if a lease ends while the controller is down, it goes on announcing the address',
-        fix: 'upgrade all speakers',
-      })
-    },
   },
   {
     check: 'dhcp-lease',

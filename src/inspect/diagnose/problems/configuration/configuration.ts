@@ -191,7 +191,7 @@ export const CONFIGURATION = defineProblems([
   },
 ])
 
-/** ConfigurationStates and speakers of release 0.1.0 have only the text, with a line for each error. */
+/** ConfigurationStates and the bundles of release 0.1.0 have only the text, with a line for each error. */
 function causeOf(refused: string, refusal: ConfigRefusal | undefined): string {
   return shortReason(refusal ?? { message: refused.split('\n', 1)[0]! })
 }

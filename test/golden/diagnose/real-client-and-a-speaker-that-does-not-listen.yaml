@@ -2,7 +2,7 @@ base: healthy-layer2
 client: 192.168.10.2
 captured:
   seconds: 5
-  silent: [{ node: node2, error: it is of an earlier release }]
+  silent: [{ node: node2, error: too many captures at a time }]
   answers:
     - node: node1
       neighbors:
