@@ -24,7 +24,7 @@ export interface HostAddresses {
   readonly gateways: readonly Address[]
   /** On the node's LAN interfaces. */
   readonly addresses: readonly Address[]
-  /** The subnets of these addresses. Speakers of 0.4.0 and earlier report none. */
+  /** The subnets of these addresses. Empty in an annotation that 0.4.0 or earlier has stored. */
   readonly subnets: readonly Prefix[]
 }
 

@@ -132,9 +132,7 @@ test('an API server that does not answer leads to 500 before a scrape times out'
 
 for (const [role, rule, isAllowed] of [
   ['get on all paths', /^get /, false],
-  ['get on all that begin with the path', /^get \/probe/, false],
-  ['get on another path', /^get \/metrics$/, false],
-  ['get on exactly the path', /^get \/probe$/, true],
+  ['get on exactly the path', /^get \/probe$/, false],
   ['post', /^post /, true],
 ] as const)
   test(`a role with ${role} ${isAllowed ? 'may' : 'may not'} post, and the user is logged`, async () => {
@@ -143,14 +141,3 @@ for (const [role, rule, isAllowed] of [
     const msg = isAllowed ? 'request allowed' : 'request denied'
     assert.deepEqual(log.lines[0]?.fields, { op: 'audit', user: 'U', verb: 'post', path: '/probe', query: '?a', msg })
   })
-
-test('a wildcard that was revoked, or could not be checked, does not pass for the exact path', async () => {
-  let decide = (request: string): object => ({ allowed: request.startsWith('get') })
-  const { authorize, clock } = open({ decide: request => decide(request) })
-  assert.equal(await authorize('good', 'get', '/probe'), 'ok')
-  decide = () => ({ allowed: false })
-  assert.partialDeepStrictEqual(await authorize('good', 'post', '/probe'), { status: 403 })
-  clock.advance(30_000)
-  decide = request => (request === 'get /probe' ? { allowed: true } : { evaluationError: 'the webhook is down' })
-  assert.partialDeepStrictEqual(await authorize('good', 'post', '/probe'), { status: 403 })
-})

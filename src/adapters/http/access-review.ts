@@ -32,7 +32,7 @@ interface SubjectAccessReview extends Partial<KubeObject> {
     extra?: Record<string, string[]>
     nonResourceAttributes: { path: string; verb: string }
   }
-  status?: { allowed?: boolean; reason?: string; evaluationError?: string }
+  status?: { allowed?: boolean; reason?: string }
 }
 
 const tokenReviews = reviewType('authentication.k8s.io', 'TokenReview')
@@ -135,35 +135,13 @@ async function authenticate(options: AccessReviewOptions, token: string): Promis
 }
 
 async function mayDo(options: AccessReviewOptions, user: UserInfo, verb: string, path: string): Promise<Kept<boolean>> {
-  const status = await reviewPath(options, user, verb, path)
-  const allowed = status.allowed === true || (verb === 'post' && (await mayGetExactly(options, user, path)))
-  return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
-}
-
-/**
- * A role that names the path was written for MetalLB, whose release 0.1.0 asked only for `get`. A wildcard would match
- * a longer path too. Neither answer comes from the cache, where a revoked wildcard could look like an exact rule.
- */
-async function mayGetExactly(options: AccessReviewOptions, user: UserInfo, path: string): Promise<boolean> {
-  const [exact, longer] = await Promise.all([
-    reviewPath(options, user, 'get', path),
-    reviewPath(options, user, 'get', `${path}-wildcard`),
-  ])
-  return exact.allowed === true && !longer.allowed && !longer.evaluationError
-}
-
-async function reviewPath(
-  options: AccessReviewOptions,
-  user: UserInfo,
-  verb: string,
-  path: string,
-): Promise<NonNullable<SubjectAccessReview['status']>> {
   const { username, uid, groups, extra } = user
   const review: SubjectAccessReview = {
     spec: { user: username, uid, groups, extra, nonResourceAttributes: { path, verb } },
   }
   const { status } = (await create(options, subjectAccessReviews, review)) as SubjectAccessReview
-  return status ?? {}
+  const allowed = status?.allowed === true
+  return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
 }
 
 function create(options: AccessReviewOptions, type: ResourceType, review: object): Promise<unknown> {

@@ -44,8 +44,8 @@ export function withPodToken(connection: Connection): (server: MetricsServer, re
 }
 
 /**
- * Installations and roles made for 0.1.0 know only the Pod's own account. If that is refused too, the error names the
- * smaller permission.
+ * Upstream's installations, with only the images replaced, have only the Pod's own account. If that is refused too, the
+ * error names the smaller permission.
  */
 async function requestToken(connection: Connection, { namespace, serviceAccount }: MetricsServer): Promise<string> {
   const tokenOf = (name: string) => requestAccountToken(connection, { namespace, name })

@@ -18,7 +18,6 @@ export const FLAGS = {
   'ignore-exclude-lb': { type: 'bool', default: false, help: 'as for the speaker' },
   'accept-loss': { type: 'string', default: '', help: 'the code from a refusal, which permits that change' },
   rollback: { type: 'bool', default: false, help: 'skip a change that would harm a Service, and do not fail' },
-  keep: { type: 'bool', default: false, help: `no effect: the objects always outlive the Secret ${SECRET}` },
 } as const
 
 export type Flags = FlagValues<typeof FLAGS>

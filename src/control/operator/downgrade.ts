@@ -6,7 +6,6 @@ import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { InstallProblem } from './conditions.ts'
 import { FRR_K8S } from './desired.ts'
-import { ifPermitted } from './requests.ts'
 import { UPSTREAM_FRR_K8S } from './upstream.ts'
 
 /**
@@ -16,14 +15,12 @@ import { UPSTREAM_FRR_K8S } from './upstream.ts'
  */
 async function unknownFieldsIn(kube: KubeApi, namespace: string): Promise<string[]> {
   const kinds = configurationKinds().filter(({ type }) => type.group === metalLBs.group)
-  const lists = await Promise.all(kinds.map(({ type }) => ifPermitted(kube.list(type, { namespace }))))
-  return lists
-    .flatMap(objects => objects ?? [])
-    .flatMap(object => {
-      const written = managedFieldsOf(object).map(({ fieldsV1 = {} }) => ({ ...object, spec: named(fieldsV1).spec }))
-      const paths = new Set([object, ...written].flatMap(droppedFields))
-      return [...paths].map(path => `${path} of ${object.kind} ${objectKey(object.metadata)}`)
-    })
+  const lists = await Promise.all(kinds.map(({ type }) => kube.list(type, { namespace })))
+  return lists.flat().flatMap(object => {
+    const written = managedFieldsOf(object).map(({ fieldsV1 = {} }) => ({ ...object, spec: named(fieldsV1).spec }))
+    const paths = new Set([object, ...written].flatMap(droppedFields))
+    return [...paths].map(path => `${path} of ${object.kind} ${objectKey(object.metadata)}`)
+  })
 }
 
 /** `{ spec: {} }` of `{ 'f:spec': {} }`. Other keys stand for the items of lists. */

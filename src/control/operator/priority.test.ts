@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { daemonSets, deployments, type PodSettings } from '../../api/index.ts'
-import { KubeError } from '../../ports/index.ts'
 import { installed, NAMESPACE as namespace, OperatorSetup } from '../../testing/controller/operator-setup.ts'
 import { POD_POLICIES } from './priority.ts'
 
@@ -51,16 +50,6 @@ for (const type of POD_POLICIES)
     await setup.lead()
     assert.deepEqual(settingsOf(setup, 'controller'), [CONTROLLER_CLASS, SMALL_REQUEST])
   })
-
-test('with the Role of 0.1.0 the operator installs speakers without them', async () => {
-  const setup = new OperatorSetup()
-  setup.kube.fail = (_, { plural }) => {
-    if (/resourcequotas|limitranges/.test(plural)) throw new KubeError('FORBIDDEN', 'no')
-  }
-  await setup.lead()
-  await setup.request({ highAvailability: true })
-  assert.deepEqual(settingsOf(setup), NEITHER)
-})
 
 const OWN: [PodSettings, unknown[]][] = [
   [{ priorityClassName: 'low' }, ['low', undefined]],

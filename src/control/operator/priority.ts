@@ -8,10 +8,9 @@ import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { isHighlyAvailable } from './high-availability.ts'
-import { ifPermitted } from './requests.ts'
 
 export const SPEAKER_CLASS = 'metallb-system-speaker'
-/** It never preempts. In 0.6.0 the controllers have the class of the speakers. */
+/** This class never preempts. */
 export const CONTROLLER_CLASS = 'metallb-system-controller'
 /** What each Pod requests with deploy/high-availability. */
 export const SMALL_CPU_REQUEST = '25m'
@@ -36,10 +35,9 @@ interface Resources {
   readonly limits?: { readonly cpu?: unknown }
 }
 
-/** The classes are installed together with the permission to list the policies. */
 export async function hasNoPolicies(kube: KubeApi, namespace: string): Promise<boolean> {
-  const lists = await Promise.all(POD_POLICIES.map(type => ifPermitted(kube.list(type, { namespace }))))
-  return lists.every(policies => policies?.length === 0)
+  const lists = await Promise.all(POD_POLICIES.map(type => kube.list(type, { namespace })))
+  return lists.every(policies => policies.length === 0)
 }
 
 /**

@@ -25,7 +25,7 @@ export interface HolderLinkOptions {
  */
 export const EVIDENCE_MS = 8000
 
-/** A holder sends its claims unasked once in this time. The agents of 0.5.0 may give it up after 11 s without any. */
+/** A holder sends its claims unasked once in this time. The other nodes expect them at this rate. */
 export const PERIOD_MS = 10_000
 /** A node without connections sends claims only to see whether its firewall lets them in. */
 const IDLE_PERIODS = 6

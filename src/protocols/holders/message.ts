@@ -17,7 +17,7 @@ const TYPES = {
   renewal: 3,
   /** Over loopback: the rules send it back while they have a lease. */
   query: 4,
-  /** To all hosts of a link: the holders are to send their claims now. Up to 0.5.0 they do so each second. */
+  /** To all hosts of a link: the holders are to send their claims now. */
   request: 5,
 } as const
 

@@ -113,7 +113,7 @@ test('a user without a token queries speakers as the account metallbctl, which i
   await assert.rejects(kubectl('get', 'secrets', await kubeconfigFlag(() => ({ token }))), /secrets is forbidden/)
 })
 
-for (const [account, status] of Object.entries({ wildcard: 403, prefix: 403, exact: 200, poster: 200 }))
+for (const [account, status] of Object.entries({ wildcard: 403, prefix: 403, exact: 403, poster: 200 }))
   test(`the role ${account} may probe, and gets ${status} for another host's name and for a capture`, async () => {
     assert.deepEqual(await statusesFor(account, [PROBE, SPOOF, CAPTURE]), [200, status, status])
     const msg = status === 200 ? 'request allowed' : 'request denied'

@@ -34,7 +34,7 @@ async function cluster(t: TestContext, name: string, node?: string) {
   await kube.create(configurationStates, { metadata: ref })
   const read = () => kube.get(configurationStates, ref)
   return {
-    /** As our builds before 0.1.0 wrote it. */
+    /** Writes the status under another field manager. */
     patchStatus: (...conditions: Condition[]) => {
       const body = { status: { result: 'Valid', errorSummary: '', conditions } }
       return kube.patch(configurationStates, ref, { type: 'merge', body }, 'status')
@@ -65,15 +65,15 @@ test('a speaker applies its status as configReconciler', async t => {
   assert.deepEqual(await appliers(), ['configReconciler status'])
 })
 
-test('the controller takes over a status from before 0.1.0 as poolReconciler, keeping other conditions', async t => {
+test('the controller takes over a status of another field manager as poolReconciler, keeping other conditions', async t => {
   const { patchStatus, startWith, appliers } = await cluster(t, 'controller')
   const foreign = { ...VALID, type: 'otherReconcilerValid' }
   await patchStatus(foreign, VALID)
   assert.deepEqual((await startWith({ kind: 'valid' })).conditions, [foreign, VALID])
-  assert.deepEqual(await appliers(), ['poolReconciler status'])
 
   const invalid = await startWith({ kind: 'invalid', message: 'no' })
   assert.deepEqual([invalid.result, invalid.errorSummary, invalid.conditions?.[1]?.status], ['Invalid', 'no', 'False'])
+  assert.deepEqual(await appliers(), ['poolReconciler status'])
 
   const unknown = await startWith()
   assert.deepEqual([unknown.result, unknown.errorSummary, unknown.conditions?.[1]?.status], ['Unknown', '', 'Unknown'])

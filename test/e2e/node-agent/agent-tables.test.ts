@@ -69,17 +69,19 @@ const INSTALL = {
   },
 }
 
-/** The sets that a process takes over, as 0.3.0 has them. */
+/** The sets that a process takes over, as 0.8.0 has them. */
 const EARLIER_TABLES = `
 table ip metallb-keep-connections {
   set lease { type ether_type; elements = { ip }; }
-  set held { type iface_index . ipv4_addr; elements = { "${LINK.name}" . 203.0.113.1 }; }
-  map first_hop { type iface_index . ipv4_addr : ipv4_addr; elements = { "${LINK.name}" . 203.0.113.1 : 203.0.113.2 }; }
-  map next_hop { type iface_index . ipv4_addr : ipv4_addr; elements = { "${LINK.name}" . 203.0.113.1 : 203.0.113.3 }; }
+  set held_by_name { type ifname . ipv4_addr; elements = { "${LINK.name}" . 203.0.113.1 }; }
+  map first_hop_by_name { type ifname . ipv4_addr : ipv4_addr;
+    elements = { "${LINK.name}" . 203.0.113.1 : 203.0.113.2 }; }
+  map next_hop_by_name { type ifname . ipv4_addr : ipv4_addr;
+    elements = { "${LINK.name}" . 203.0.113.1 : 203.0.113.3 }; }
 }
 table ip metallb-return-path {
-  set routers { type iface_index . ether_addr; elements = { "${LINK.name}" . ${ROUTER} }; }
-  set tunnels { type iface_index; elements = { "${LINK.name}" }; }
+  set routers_by_name { type ifname . ether_addr; elements = { "${LINK.name}" . ${ROUTER} }; }
+  set tunnels_by_name { type ifname; elements = { "${LINK.name}" }; }
 }
 `
 
@@ -158,13 +160,7 @@ describe("the node agent's tables", { skip: whyNoRoot() ?? whyNotInstalled('ip',
     assert.equal(sh('nft list tables'), wanted)
   })
 
-  test('the hops also stay where 0.3.0 reads them after a rollback', () => {
-    INSTALL.keepConnections()
-    assert.match(sh('nft list map ip metallb-keep-connections first_hop'), /0x00000007 \. 203.0.113.1 : 203.0.113.2/)
-    assert.match(sh('nft list map ip6 metallb-keep-connections next_hop'), /0x00000007 \. 2001:db8::1 : 2001:db8::3/)
-  })
-
-  test('holders and routers are taken over from 0.3.0', () => {
+  test('holders and routers are taken over from 0.8.0', () => {
     sh('nft -f -', EARLIER_TABLES)
     const passing = new LinuxPassing(7948)
     passing.install({ addresses: ADDRESSES, links: [index], resetsUnknown: true, routes: passing.leasedRoutes()! })

@@ -34,7 +34,7 @@ initContainers:
 {{- with .Values.speaker -}}
 - name: frr
   {{- $image | nindent 2 }}
-  {{- /* The paths and the security context have defaults here too: --reuse-values from the chart 0.1.0 has none. */}}
+  {{- /* The paths and the security context have defaults here too: --reuse-values can keep the stored values of 0.1.0, which have none. */}}
   command:
     - {{ .frr.tiniPath | default "/sbin/tini" | quote }}
     - --

@@ -147,7 +147,7 @@ affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* For the speaker and the node agent. With --reuse-values, the values of 0.1.0 have no port. */}}
+{{/* For the speaker and the node agent. With --reuse-values, the stored values of 0.1.0 have no port. */}}
 {{- define "metallb.keepConnections.flag" -}}
 --keep-connections-port={{ (.Values.keepConnections).port | default 7948 }}
 {{- end }}

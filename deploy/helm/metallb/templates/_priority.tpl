@@ -102,9 +102,7 @@ priorityClassName: {{ . }}
 {{- $pod := dig "spec" "template" "spec" dict (lookup "apps/v1" $workload.kind $root.Release.Namespace $name) }}
 {{- $resources := dig "resources" dict ($pod.containers | default (list dict) | first) }}
 {{- $request := dig "requests" "cpu" "" $resources }}
-{{- /* In 0.6.0 the controllers have the class of the speakers. */}}
-{{- $ourClasses := list $added.class (include "metallb.priority.className" (list $root "speaker")) }}
-{{- $hasClass := and $added.class (has (get $pod "priorityClassName") $ourClasses) }}
+{{- $hasClass := and $added.class (eq (get $pod "priorityClassName") $added.class) }}
 {{- $obstacle := "" }}
 {{- if not $hasClass }}
 {{- $obstacle = include "metallb.priority.classObstacle" (list $root $workload (last .) $pod) }}

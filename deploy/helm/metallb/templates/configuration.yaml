@@ -7,7 +7,7 @@
 {{- $secret := lookup "v1" "Secret" .Release.Namespace "metallb-helm-configuration" }}
 {{- $mayDelete := and .Values.acceptLoss (dig "data" "applied" "" $secret) }}
 # Helm cannot create pools and peers itself before their CRDs and the webhook exist. The Job reads them here. Peers may have passwords.
-# It also exists without entries: it owns the objects that release 0.4.0 made, and Kubernetes would delete them with it.
+# The Secret also exists without entries: it owns the objects that release 0.4.0 has stored, and Kubernetes would delete them with it.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -97,9 +97,6 @@ export function setsOf(family: Family): NftSet[] {
     { name: 'moved', key },
     { name: byName('first_hop'), key, value: address },
     { name: byName('next_hop'), key, value: address },
-    // No rule uses these copies. Without them, 0.3.0 would reset the passed connections after a rollback. They declare
-    // the interface's index as a mark, which `nft` saves as a number.
-    ...['first_hop', 'next_hop'].map(name => ({ name, key: concatenation(TYPES.mark, address), value: address })),
     { name: 'with_clients', ...SEEN_LINKS, timeoutMs: EVIDENCE_MS },
     { name: 'passing', ...SEEN_LINKS, timeoutMs: PASSING_MS },
     { name: 'output_tested', ...OUTPUT_TESTS },
@@ -225,7 +222,7 @@ function passingChains(family: Family, { port, resetsUnknown, logsEvents }: Chai
   ]
   // An ACK is outside the window if the client has reused the ports of a closed connection for one through another
   // node. But it may also be a stray packet of a living connection, so no node may answer it with a reset. It travels
-  // without its ACK flag, because agents up to 0.6.0 reset an unknown ACK, and drop a packet that lacks the flag.
+  // without its ACK flag, because that is the form in which the agents of 0.8.0 send and expect it.
   const markOutOfWindow = [nft.setTtl(family, OUT_OF_WINDOW_TTL), flipAck]
   const outOfWindow = [
     notePassing,

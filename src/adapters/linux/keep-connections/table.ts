@@ -4,7 +4,6 @@ import type { LinkAddress, OutputTest, PassingEvent, PassingRoute, PassingRules 
 import {
   byName,
   decodeInterfaces,
-  encodeIndexes,
   encodeInterfaces,
   type InterfaceElement,
   readInterfaceSet,
@@ -108,8 +107,6 @@ export class PassingTable {
       moved: firstHops.map(({ key }) => ({ key })),
       [byName('first_hop')]: firstHops,
       [byName('next_hop')]: encodeInterfaces(hops('next')),
-      first_hop: encodeIndexes(hops('first')),
-      next_hop: encodeIndexes(hops('next')),
     }
   }
 

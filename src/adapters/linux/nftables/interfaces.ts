@@ -3,7 +3,6 @@
  * `nft list ruleset`, and `nft` refuses the whole file if it cannot find the index of an interface, as at boot.
  */
 import { interfaceIndex } from '../ffi.ts'
-import { readUint32, uint32 } from '../netlink/request.ts'
 import { queryKernel } from '../netlink/route-query.ts'
 import { compare, load, NFT_META_IIFNAME, type Statement } from './expressions.ts'
 import { type Element, type NftTable, TYPES } from './table.ts'
@@ -16,12 +15,8 @@ export interface InterfaceElement {
 }
 
 const NAME_BYTES = TYPES.interface.length
-const INDEX_BYTES = 4
 
-/**
- * The name of a set that the next process takes over. Up to 0.3.0 it had indexes and no suffix, and after a rollback
- * those releases must not find other keys there.
- */
+/** The name of a set that the next process takes over. That may be an agent of 0.8.0, which expects this suffix. */
 export const byName = (set: string): string => `${set}_by_name`
 
 /** `iifname NAME` */
@@ -35,14 +30,6 @@ export function encodeInterfaces(elements: readonly InterfaceElement[]): Element
   }))
 }
 
-/** As releases up to 0.3.0 read them. */
-export function encodeIndexes(elements: readonly InterfaceElement[]): Element[] {
-  return elements.map(({ index, restOfKey = [], value }) => ({
-    key: Uint8Array.of(...uint32(index), ...restOfKey),
-    value,
-  }))
-}
-
 /** Leaves out the elements of interfaces that are gone. */
 export function decodeInterfaces(elements: readonly Element[]): InterfaceElement[] {
   const indexOf = cached(interfaceIndex)
@@ -52,13 +39,10 @@ export function decodeInterfaces(elements: readonly Element[]): InterfaceElement
   })
 }
 
-/** Reads `byName(set)`, or else the set of an earlier release. Undefined if neither exists. */
+/** Reads `byName(set)`. Undefined if that set does not exist. */
 export function readInterfaceSet(table: NftTable, set: string): InterfaceElement[] | undefined {
-  const named = table.elementsOf(byName(set))
-  if (named !== undefined) return decodeInterfaces(named)
-  return table
-    .elementsOf(set)
-    ?.map(({ key, value }) => ({ index: readUint32(key), restOfKey: key.subarray(INDEX_BYTES), value }))
+  const elements = table.elementsOf(byName(set))
+  return elements && decodeInterfaces(elements)
 }
 
 /** An interface that has just gone gets a name that matches nothing: Linux allows no slash in one. */

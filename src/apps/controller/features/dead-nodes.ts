@@ -67,7 +67,7 @@ function backendCaches({ further }: ControllerContext): BackendCaches {
       further.of(ingresses, { project: onlyIngressBackends }),
       further.of(httpRoutes, { project: onlyRouteBackends, optionalCrd: true }),
       further.of(grpcRoutes, { project: onlyRouteBackends, optionalCrd: true }),
-      // The ClusterRole of 0.7.0 lacks this kind, and stays if only the images are updated.
+      // A ClusterRole that the user maintains may lack this kind.
       further.of(ingressRoutes, { project: onlyIngressRouteBackends, optionalCrd: true, dispensable: true }),
     ],
     grants: further.of(referenceGrants, { optionalCrd: true }),

@@ -72,7 +72,7 @@ export class FirstReports implements Task {
     })
   }
 
-  /** A speaker creates the object with its report. One of 0.1.0 will never add one. */
+  /** A speaker creates the object with its report. */
   #isReport(state: ConfigurationStateResource): boolean {
     return isSpeakerState(state) && state.metadata.namespace === this.#options.namespace
   }

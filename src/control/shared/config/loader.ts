@@ -239,7 +239,7 @@ export class ConfigLoader implements Task {
    * the next attempt.
    */
   #missing(node: string): 'done' {
-    const message = `failed to get node for ${node}` // the controller of 0.4.0 compares this text
+    const message = `failed to get node for ${node}`
     this.#log.error({ message, error: `node "${node}" not found` })
     this.#refuseFor(message)
     this.#state.report({ kind: 'nodeMissing', message })

@@ -65,10 +65,6 @@ export class StateReporter {
   /** Upstream's name: the field manager of the status, and the beginning of the condition's type. */
   readonly #reconciler: string
   #verdict: LoadResult | undefined
-  /**
-   * The status is applied once even if it is right, because a build before 0.1.0 wrote it under another field manager.
-   */
-  #hasApplied = false
 
   constructor(options: StateOptions) {
     this.#options = options
@@ -132,12 +128,11 @@ export class StateReporter {
   async #correctStatus({ status = {} }: ConfigurationStateResource): Promise<void> {
     const before = status.conditions?.find(({ type }) => type === this.#conditionType)
     const desired = this.#status(before)
-    if (this.#hasApplied && isSameStatus(status, before, desired)) return
+    if (isSameStatus(status, before, desired)) return
     const { kind } = configurationStates
     const body = { apiVersion: apiVersionOf(configurationStates), kind, metadata: this.object, status: desired }
     const patch = { type: 'apply', body, fieldManager: this.#reconciler, force: true } as const
     await this.#options.kube.patch(configurationStates, this.object, patch, 'status')
-    this.#hasApplied = true
     this.#logged('updatedStatus')
   }
 

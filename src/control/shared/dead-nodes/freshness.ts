@@ -33,9 +33,7 @@ export class Freshness {
     this.#options = options
   }
 
-  isFresh({ request, timeMs }: Finding): boolean {
-    // A speaker of 0.6.0 repeats no request, so its clock has to be trusted.
-    if (request === undefined) return Math.abs(this.#options.clock.now() - timeMs) <= FRESH_MS
+  isFresh({ request }: Finding): boolean {
     return this.#isRecent(this.#requests.get(request) ?? Number.NEGATIVE_INFINITY)
   }
 

@@ -44,6 +44,8 @@ class Setup {
   readonly metrics = new FakeMetrics()
   readonly recorder = new FakeRecorder()
   readonly remover: EndpointRemover
+  /** The nodes that each speaker reports again after a request of a controller. */
+  readonly #confirmed = new Map<string, readonly string[]>()
   #draws = 0
   readonly #backends: BackendCaches | undefined
 
@@ -52,6 +54,9 @@ class Setup {
       this.#backends = { routes: [this.kube.informer(ingresses)], grants: this.kube.informer(referenceGrants) }
     for (const node of ['a', 'b', 'c']) this.report(node, [])
     this.kube.put(configurationStates, { metadata: CONTROLLER })
+    this.kube.informer(configurationStates).subscribe(({ object }) => {
+      if (object.metadata.name === CONTROLLER.name) queueMicrotask(() => this.#confirm())
+    })
     this.service('web', ['a1', 'b1', 'c1'])
     this.remover = this.addReplica()
   }
@@ -82,9 +87,11 @@ class Setup {
     return remover
   }
 
-  /** Without a request, it is the report of a speaker of 0.6.0. */
+  /** Without `request`, the speaker confirms its report after each request. */
   report(speaker: string, nodes: readonly string[], options: ReportOptions = {}): void {
-    const { ageMs = 0, namespace = NAMESPACE, request } = options
+    const { ageMs = 0, namespace = NAMESPACE, request = this.request } = options
+    if (options.request === undefined && namespace === NAMESPACE) this.#confirmed.set(speaker, nodes)
+    else this.#confirmed.delete(speaker)
     const text = formatReport(new Map(nodes.map(node => [node, { timeMs: this.clock.now() - ageMs, request }]))) ?? ''
     const metadata = {
       namespace,
@@ -93,6 +100,10 @@ class Setup {
       annotations: { 'metallb.io/unreachable-nodes': text },
     }
     this.kube.put(configurationStates, { metadata })
+  }
+
+  #confirm(): void {
+    for (const [speaker, nodes] of this.#confirmed) if (nodes.length > 0) this.report(speaker, nodes)
   }
 
   /** The speakers on a and b report these nodes. */
@@ -105,6 +116,11 @@ class Setup {
   async answer(request: string, ageMs = 0): Promise<void> {
     for (const speaker of ['a', 'b']) this.report(speaker, ['c'], { request, ageMs })
     await this.clock.advanceAsync(1)
+  }
+
+  /** The calls about Pods, without the requests for fresh reports. */
+  get podCalls(): string[] {
+    return this.kube.calls.filter(call => call.includes(' pods '))
   }
 
   get request(): string {
@@ -219,7 +235,7 @@ test('one speaker, stale reports and speakers of another installation touch no P
   await setup.clock.advanceAsync(1)
   for (const speaker of ['x', 'y', 'z']) setup.report(speaker, ['c'], { namespace: 'other' })
   await setup.clock.advanceAsync(1)
-  setup.report('b', ['c'], { ageMs: 4000 })
+  setup.report('b', ['c'], { request: 'old' })
   await setup.clock.advanceAsync(1)
   assert.deepEqual(
     [setup.kube.calls, setup.recorder.events],
@@ -284,20 +300,6 @@ test('a request that fails is sent again', async () => {
   await setup.answer(setup.request)
   assert.deepEqual(setup.notReady, ['c1'])
 })
-
-for (const [ageMs, notReady] of [
-  [2900, ['c1']],
-  [3100, []],
-  [-3100, []],
-] as const)
-  test(`a report of 0.6.0 from ${ageMs} ms ago and a confirmed one mark ${notReady.length} Pods`, async () => {
-    const setup = new Setup()
-    await setup.answer('')
-    setup.report('a', ['c'], { request: setup.request })
-    setup.report('b', ['c'], { ageMs })
-    await setup.clock.advanceAsync(1)
-    assert.deepEqual(setup.notReady, notReady)
-  })
 
 test('only Pods behind load balancers that we serve are marked', async () => {
   const setup = new Setup()
@@ -369,12 +371,12 @@ test('a replica that has not read all slices or Services does nothing', async ()
   setup.addReplica({ ...setup.kube.informer(endpointSlices), synced: false })
   setup.addReplica(undefined, { ...setup.kube.informer(services), synced: false })
   await setup.agreeOn('c')
-  assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
+  assert.deepEqual(setup.podCalls, ['get pods default/c1', 'patch/status pods default/c1'])
 })
 
 test('a Pod that its kubelet sets ready again is marked only in the next outage', async () => {
   const setup = new Setup()
-  setup.report('c', ['c'], { ageMs: 60_000 }) // left behind, and never withdrawn
+  setup.report('c', ['c'], { request: 'old' }) // left behind, and never withdrawn
   await setup.agreeOn('c')
   setup.pod('c1')
   await setup.agreeOn('c')
@@ -390,10 +392,11 @@ for (const [outageMs, notReady] of [
 ] as const)
   test(`after ${outageMs} ms without the API server, ${notReady.length} Pods are marked`, async () => {
     const setup = new Setup()
+    await setup.answer('')
     setup.kube.fail = () => {
       if (setup.clock.monotonic() < outageMs) throw new KubeError('NETWORK', 'no answer')
     }
-    await setup.agreeOn('c')
+    await setup.answer(setup.request)
     await setup.clock.advanceAsync(10_000, 100)
     assert.deepEqual(setup.notReady, notReady)
   })
@@ -413,7 +416,9 @@ test('all Pods of a full node are marked without a pause, even if one is refused
 test('a withdrawn report stops the marking after the current batch', async () => {
   const setup = new Setup()
   setup.service('web', ['a1', ...MANY])
-  setup.kube.fail = () => setup.report('a', [])
+  setup.kube.fail = (_verb, { plural }) => {
+    if (plural === 'pods') setup.report('a', [])
+  }
   await setup.agreeOn('c')
   assert.equal(setup.notReady.length, 32)
 })
@@ -436,14 +441,14 @@ test('slices without a Service, and endpoints that are no Pods, are skipped', as
     endpoints: targets.map(targetRef => ({ nodeName: 'c', targetRef })),
   })
   await setup.agreeOn('c')
-  assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
+  assert.deepEqual(setup.podCalls, ['get pods default/c1', 'patch/status pods default/c1'])
 })
 
 test('if a whole batch is refused, the error is logged and the next attempt waits', async () => {
   const setup = new Setup()
   setup.service('web', ['a1', ...MANY])
-  setup.kube.fail = () => {
-    if (setup.kube.calls.length <= 32) throw new KubeError('TOO_MANY_REQUESTS', 'overloaded')
+  setup.kube.fail = (_verb, { plural }) => {
+    if (plural === 'pods' && setup.podCalls.length <= 32) throw new KubeError('TOO_MANY_REQUESTS', 'overloaded')
   }
   setup.report('a', ['c'])
   await setup.clock.advanceAsync(1)
@@ -547,7 +552,7 @@ test('two replicas begin with different Pods of a full node', async () => {
   setup.service('web', ['a1', ...MANY])
   await setup.agreeOn('c')
   await setup.clock.advanceAsync(1000, 100)
-  assert.equal(new Set(setup.kube.calls.slice(0, 64)).size, 64)
+  assert.equal(new Set(setup.podCalls.slice(0, 64)).size, 64)
   assert.deepEqual(setup.endpoints, ['a1'])
 })
 
@@ -611,7 +616,7 @@ test('a Pod that is not ready for another reason does not count, and is read onc
   setup.slice('web', ['a1', 'b1-', 'c1'])
   await setup.agreeOn('c')
   await setup.agreeOn('c')
-  assert.deepEqual(setup.kube.calls, ['get pods default/b1', 'get pods default/c1', 'patch/status pods default/c1'])
+  assert.deepEqual(setup.podCalls, ['get pods default/b1', 'get pods default/c1', 'patch/status pods default/c1'])
 })
 
 const UP_TO_DATE = { revision: '1', updatedNumberScheduled: 3, observedGeneration: 1, type: 'RollingUpdate' }

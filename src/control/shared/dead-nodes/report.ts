@@ -2,19 +2,19 @@
 import { type ConfigurationStateResource, UNREACHABLE_NODES_ANNOTATION } from '../../../api/index.ts'
 
 export interface Finding {
-  /** When it was made or renewed, by the speaker's wall clock. Controllers of 0.6.0 go by this time. */
-  readonly timeMs: number
   /**
-   * The last request of a controller after which the speaker still found the node dead. It is empty if there was none,
-   * and absent from a speaker of 0.6.0.
+   * When the finding was made or renewed, by the speaker's wall clock. No controller goes by this time, but each one
+   * skips a node without it.
    */
-  readonly request?: string | undefined
+  readonly timeMs: number
+  /** The last request of a controller after which the speaker still found the node dead. Empty if there was none. */
+  readonly request: string
 }
 
 /** By node. */
 export type Report = ReadonlyMap<string, Finding>
 
-/** No node can have this name, and controllers of 0.6.0 skip an entry that is not a number. */
+/** No node can have this name. */
 const REQUESTS_KEY = '_requests'
 const RENEW_MS = 5000
 
@@ -35,7 +35,7 @@ export function reportOf({ metadata }: ConfigurationStateResource): Report {
     for (const [node, timeMs] of Object.entries(times)) {
       const request = requests?.[node]
       if (typeof timeMs !== 'number') continue
-      report.set(node, typeof request === 'string' ? { timeMs, request } : { timeMs })
+      report.set(node, { timeMs, request: typeof request === 'string' ? request : '' })
     }
     return report
   } catch {
@@ -44,8 +44,8 @@ export function reportOf({ metadata }: ConfigurationStateResource): Report {
 }
 
 /**
- * A renewal makes the controllers look at the node again. All speakers renew at the same times of day, so that a
- * controller of 0.6.0 finds their reports fresh together.
+ * A renewal makes the controllers look at the node again. All speakers renew at the same times of day, so that one
+ * request of a controller serves all renewals.
  */
 export function isDueForRenewal(reportedMs: number, nowMs: number): boolean {
   return Math.floor(nowMs / RENEW_MS) !== Math.floor(reportedMs / RENEW_MS)

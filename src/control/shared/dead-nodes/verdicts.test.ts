@@ -8,7 +8,7 @@ const isFresh = ({ timeMs }: Finding) => timeMs === NOW
 
 /** `count` speakers that reported these nodes `ageMs` ago. */
 function reporting(count: number, nodes: readonly string[] = [], ageMs = 0): Report[] {
-  return Array.from({ length: count }, () => new Map(nodes.map(node => [node, { timeMs: NOW - ageMs }])))
+  return Array.from({ length: count }, () => new Map(nodes.map(node => [node, { timeMs: NOW - ageMs, request: '' }])))
 }
 
 const CASES: readonly [name: string, reports: Report[][], codes: Record<string, string>][] = [
@@ -37,8 +37,8 @@ for (const [name, reports, codes] of CASES)
 
 test('a node whose reports wait for their confirmation counts towards the limit', () => {
   const report = new Map([
-    ['earlier', { timeMs: NOW - 4000 }],
-    ['later', { timeMs: NOW }],
+    ['earlier', { timeMs: NOW - 4000, request: '' }],
+    ['later', { timeMs: NOW, request: '' }],
   ])
   assert.deepEqual(judgeNodes([report, report, report, ...reporting(2)], isFresh).get('later'), {
     code: 'tooManyNodes',
@@ -52,11 +52,11 @@ test('an invalid annotation reports nothing', () => {
     ...reportOf({ metadata: { name: 'speaker-a', annotations: { 'metallb.io/unreachable-nodes': text } } }),
   ]
   for (const text of ['', '{', 'null', '7', '"ab"', '{"b":"now"}']) assert.deepEqual(read(text), [], text)
-  assert.deepEqual(read('{"b":7}'), [['b', { timeMs: 7 }]])
-  assert.deepEqual(read('{"b":7,"_requests":null}'), [['b', { timeMs: 7 }]])
+  assert.deepEqual(read('{"b":7}'), [['b', { timeMs: 7, request: '' }]])
+  assert.deepEqual(read('{"b":7,"_requests":null}'), [['b', { timeMs: 7, request: '' }]])
 })
 
-test('a controller of 0.6.0, which reads the entries that are numbers, finds each node with its time', () => {
+test('a controller of 0.8.0, which reads only the entries that are numbers, finds each node with its time', () => {
   const entries = Object.entries(JSON.parse(formatReport(new Map([['b', { timeMs: 7, request: 'r' }]]))!))
   assert.deepEqual(
     entries.filter(([, value]) => typeof value === 'number'),

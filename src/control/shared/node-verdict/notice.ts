@@ -12,7 +12,7 @@ export const NOTICE = {
 const HEADER = 'failed nodes'
 const MAX_BYTES = 65_000
 
-/** A second line says this of a node. The agents of 0.5.0 skip it, because it has more than two words. */
+/** A second line says this of a node. */
 const MAY_BE_PAUSED = 'may be paused'
 
 export interface Failure {

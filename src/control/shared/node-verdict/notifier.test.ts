@@ -71,11 +71,3 @@ test('a second pause gets the whole time again', async () => {
   judge('unreachable')
   assert.equal(after(3000)?.mayBePaused, true)
 })
-
-test('an agent of 0.5.0 finds the node and its verdict in a notice about a pause', async () => {
-  const { judge, after, text } = await start('4000')
-  judge('unreachable')
-  after(1)
-  const linesOfTwoWords = text().match(/^\S+ \w+$/gm)
-  assert.deepEqual(linesOfTwoWords, ['failed nodes', 'b unreachable'])
-})
