@@ -15,6 +15,7 @@ export const CHECKS = [
   'nodes',
   'other-load-balancer',
   'room',
+  'skipped-release',
   'status',
   'strict-arp',
   'stuck-pods',

@@ -2,9 +2,8 @@
  * Leaves out the options of high availability that cannot work in this cluster. Without them the chart installs no
  * node agent, which would have NET_ADMIN and only report problems.
  *
- * - An option that is true or false in the values stays so. That includes the false of an earlier run, so a second
- *   run changes nothing, and prints the same note.
- * - 0.4.0 stored only `highAvailability`, so an upgrade turns the options off, and Helm removes the agent.
+ * An option that is true or false in the values stays so. That includes the false of an earlier run, so a second run
+ * changes nothing, and prints the same note.
  */
 
 import { configMaps, type PodResource } from '../../api/index.ts'

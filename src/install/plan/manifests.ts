@@ -1,10 +1,5 @@
 /** Our manifests, with the images of this run and the settings that the user has given the running workloads. */
-import {
-  CONTROLLER_CLASS,
-  SMALL_CPU_REQUEST,
-  SPEAKER_CLASS,
-  withClassAndRequest,
-} from '../../control/operator/index.ts'
+import { SMALL_CPU_REQUEST, withClassAndRequest } from '../../control/operator/index.ts'
 import { PLACEHOLDER_REGISTRY } from '../../core/kubernetes/images.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { settingOf } from '../../inspect/source/index.ts'
@@ -20,9 +15,9 @@ type PodSpec = Workload['spec']['template']['spec'] & { volumes?: { name: string
 
 interface Additions {
   readonly images: DeployedImages
-  /** Those of the last run, and over them those of this one. */
+  /** The values of the last run, and over them the values of this one. */
   readonly values: Values
-  /** Those that the running manifests were made with. Undefined in a switch. */
+  /** The values that the running manifests were made with. Undefined in a switch. */
   readonly formerValues: Values | undefined
   readonly pullSecret: string | undefined
   /** The names of the workloads that get no CPU request and no PriorityClass from us. */
@@ -33,7 +28,7 @@ interface Additions {
 const OWNER = { label: 'app.kubernetes.io/managed-by', value: 'metallb-deploy' }
 /** On the speakers' DaemonSet: the values of high availability, as JSON. Flags are kept without a record. */
 const VALUES_ANNOTATION = 'deploy.metallb.io/values'
-/** Users edit its list of interfaces, so it is not replaced. */
+/** Users edit the list of interfaces in this ConfigMap, so it is not replaced. */
 const EXCLUDED_INTERFACES = 'metallb-excludel2'
 
 export const isOwn = ({ main }: Running): boolean => main.metadata.labels?.[OWNER.label] === OWNER.value
@@ -50,7 +45,7 @@ export function misfitOf(product: Product, running: Running): string | undefined
   return missing && `there is no ${titleOf(missing)}`
 }
 
-/** That, or what our manifests would lose or leave behind. */
+/** The result of `misfitOf`, or what our manifests would lose or leave behind. */
 export function obstacleIn(product: Product, running: Running): string | undefined {
   const misfit = misfitOf(product, running)
   if (misfit) return misfit
@@ -107,7 +102,7 @@ function storeValues({ metadata }: Workload, { highAvailability, keepConnections
   metadata.annotations = { ...metadata.annotations, [VALUES_ANNOTATION]: text }
 }
 
-/** The others are those of frr-k8s. */
+/** The other workloads are those of frr-k8s. */
 export const isOurProgram = (name: string): boolean => IMAGES.includes(name) || name === AGENT
 
 function counterpartOf(ours: Workload, { workloads }: Running): Workload | undefined {
@@ -125,20 +120,17 @@ const resourcesOf = ({ metadata, spec }: Workload) =>
   spec.template.spec.containers.find(({ name }) => name === metadata.name)?.resources
 
 /**
- * Our class and request are added only once, so that the user can remove them. Runs before 0.6.0 did not add them. A
- * new agent goes without them if the speakers do.
+ * Our class and request are added only once, so that the user can remove them. A new agent goes without them if the
+ * speakers do.
  */
-function keepsPriority(live: Workload | undefined, running: Running): boolean {
-  const wereAddedBefore = !/^0\.[0-5]\./.test(running.images?.tag ?? '')
-  return wereAddedBefore && (live !== undefined || !running.main.spec.template.spec.priorityClassName)
+function keepsPriority(live: Workload | undefined, { main }: Running): boolean {
+  return live !== undefined || !main.spec.template.spec.priorityClassName
 }
 
 /** A new agent has the class of the speakers. */
 function ownSettingsOf(live: Workload | undefined, { main }: Running) {
   const { priorityClassName } = (live ?? main).spec.template.spec
-  // 0.6.0 gave the controllers the class of the speakers, with which they preempt other Pods.
-  const isOutdated = live?.metadata.name === 'controller' && priorityClassName === SPEAKER_CLASS
-  return { priorityClassName: isOutdated ? CONTROLLER_CLASS : priorityClassName, resources: live && resourcesOf(live) }
+  return { priorityClassName, resources: live && resourcesOf(live) }
 }
 
 /** Follows a change of the options for high availability. A flag that the Pod has already keeps its value. */

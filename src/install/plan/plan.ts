@@ -11,7 +11,7 @@ import { checkCpuLimits, checkNodes, checkRollout, checkStatus } from './checks.
 import { storedLosses } from './configuration.ts'
 import { checkRegistry, type Delivery, type PullTest, pullTestFor } from './delivery.ts'
 import { type Difference, differenceOf, isEmpty } from './difference/difference.ts'
-import { checkDowngrade, runningVersion } from './difference/version.ts'
+import { checkDowngrade, checkSkippedRelease, runningVersion } from './difference/version.ts'
 import type { GitProposal } from './git/proposal.ts'
 import { type GitChange, gitChange, textWithoutRegistry } from './git/text.ts'
 import { type HelmProposal, helmChange } from './helm-change.ts'
@@ -149,6 +149,7 @@ function findingsOf(
   const replacesOurs = running && change && (change.verb === 'upgrade' || hasOurPods(running))
   return [
     ...(replacesOurs ? checkDowngrade(runningVersion(running), request.product.version) : []),
+    ...(replacesOurs ? checkSkippedRelease(runningVersion(running)) : []),
     ...(change ? checkManager(situation) : []),
     ...checkStatus(trial.statusFailure),
     ...checkNodes(state.nodes, delivery.images.registry),

@@ -94,13 +94,6 @@ describe("upstream's installations", needsUpstream(), () => {
       })
   })
 
-  test('the controllers of 0.6.0 get the class that preempts nobody', () => {
-    const running = findRunning(objectsFor(upstream('metallb-native.yaml'), ADDITIONS).filter(isWorkload))!
-    running.workloads[0]!.spec.template.spec.priorityClassName = 'metallb-system-speaker'
-    const [controller] = objectsFor(running, ADDITIONS).filter(isWorkload)
-    assert.equal(controller!.spec.template.spec.priorityClassName, 'metallb-system-controller')
-  })
-
   for (const mode of ['frr', 'frr-k8s'] as const)
     test(`manifests keep ${mode} mode, and no placeholder image remains`, () => {
       const running = upstream(`metallb-${mode}.yaml`)
@@ -139,13 +132,9 @@ describe("upstream's installations", needsUpstream(), () => {
     ])
   })
 
-  test('a class and a request that the user has removed stay away, but an installation of 0.5.0 gets them', () => {
-    const settingsAfter = (tag: string, removesThem: boolean) => {
-      const first = {
-        ...ADDITIONS,
-        images: { ...ADDITIONS.images, tag },
-        withoutPriority: removesThem ? WORKLOADS : [],
-      }
+  test('a class and a request that the user has removed stay away', () => {
+    const settingsAfter = (removesThem: boolean) => {
+      const first = { ...ADDITIONS, withoutPriority: removesThem ? WORKLOADS : [] }
       const running = findRunning(objectsFor(upstream('metallb-native.yaml'), first).filter(isWorkload))!
       return objectsFor(running, { ...ADDITIONS, values: { highAvailability: true } })
         .filter(isWorkload)
@@ -155,9 +144,8 @@ describe("upstream's installations", needsUpstream(), () => {
       `metallb-system-${name}`,
       { requests: { cpu: '25m' } },
     ])
-    assert.deepEqual(settingsAfter('0.6.0-deploy.abc', true), Array(3).fill([undefined, undefined]))
-    assert.deepEqual(settingsAfter('0.6.0-deploy.abc', false), ours)
-    assert.deepEqual(settingsAfter('0.5.0-deploy.abc', true), ours)
+    assert.deepEqual(settingsAfter(true), Array(3).fill([undefined, undefined]))
+    assert.deepEqual(settingsAfter(false), ours)
   })
 
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {

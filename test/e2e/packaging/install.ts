@@ -83,7 +83,7 @@ export async function checkInstall(run: Run, install: readonly string[], registr
   // An earlier run has taken over manifests.
   const former = readFileSync('deploy/all-in-one/metallb-native.yaml', 'utf8').replace(
     /placeholder\.invalid\/metallb-ts\/(\w+):\S+/g,
-    'metallb.invalid/$1:0.6.0-deploy.abc',
+    'metallb.invalid/$1:0.8.0-deploy.abc',
   )
   const workloads = parseManifests(former).filter(({ spec }) => spec?.template)
   for (const { metadata } of workloads)

@@ -5,7 +5,7 @@ import type { Running } from '../../running.ts'
 import { unmetFields } from './fields.ts'
 import { objectChanges } from './objects.ts'
 import { valueChanges } from './values.ts'
-import { checkDowngrade, runningImages } from './version.ts'
+import { checkDowngrade, checkSkippedRelease, PREVIOUS_RELEASE, runningImages } from './version.ts'
 
 const withSpec = (spec: object, more = {}) =>
   ({ kind: 'Service', metadata: { name: 'web' }, spec, ...more }) as KubeObject
@@ -106,6 +106,12 @@ test('a downgrade goes by the order of versions', () => {
     for (const [ownIndex, own] of ordered.entries())
       assert.equal([...checkDowngrade(installed, own)].length, Number(index > ownIndex), `${installed} to ${own}`)
   assert.deepEqual([...checkDowngrade('latest', '1.0.0'), ...checkDowngrade('1.0.0', 'next')], [])
+})
+
+test('only a version from before the previous release counts as a skipped release', () => {
+  const isRefused = (installed: string) => [...checkSkippedRelease(installed)].length > 0
+  const versions = ['0.0.9', `${PREVIOUS_RELEASE}-rc.1`, PREVIOUS_RELEASE, '10.0.0', 'latest']
+  assert.deepEqual(versions.filter(isRefused), versions.slice(0, 2))
 })
 
 test('the running images are known also behind a port and before a digest', () => {

@@ -5,7 +5,10 @@ import { type Finding, failure } from '../../finding.ts'
 import { type DeployedImages, NO_REGISTRY, versionOfTag } from '../../images.ts'
 import { podOf, type Running } from '../../running.ts'
 
-/** Whoever has made them. */
+/** The oldest release from which this one upgrades. */
+export const PREVIOUS_RELEASE = '0.8.0'
+
+/** The images that run, whoever has made them. */
 export function runningImages({ main }: Running): DeployedImages {
   const image = containerOf(podOf(main))?.image ?? ''
   const [, registry = 'docker.io', tag = 'latest'] = /^(?:(.*)\/)?[^:@]*(?::([^@]+))?/.exec(image)!
@@ -21,6 +24,16 @@ export function* checkDowngrade(installed: string, own: string): Iterable<Findin
       'downgrade',
       `MetalLB ${installed} runs, and this would downgrade it to ${own}. ` +
         `Use the metallbctl of ${installed} or newer. To go back, use the commands that the upgrade has printed`,
+    )
+}
+
+/** Our programs work only beside those of the release before, and only that release's settings are converted. */
+export function* checkSkippedRelease(installed: string): Iterable<Finding> {
+  if (isNewer(PREVIOUS_RELEASE, installed))
+    yield failure(
+      'skipped-release',
+      `MetalLB ${installed} runs, and an upgrade must not skip a release. ` +
+        `First upgrade to ${PREVIOUS_RELEASE}, with the metallbctl and the changelog of that release`,
     )
 }
 
