@@ -21,33 +21,15 @@ import {
   upstreamArchive,
 } from '../framework/kubernetes/setup/images.ts'
 import { publishReleases } from '../framework/kubernetes/setup/published.ts'
-import {
-  cloneRelease,
-  LAST_RELEASE,
-  LAST_WITHOUT_INSTALL,
-  RELEASES,
-  type Release,
-  releaseAt,
-} from '../framework/kubernetes/setup/releases.ts'
+import { cloneRelease, LAST_RELEASE } from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
 import { needsUpstream } from '../framework/upstream-files.ts'
 import { CLUSTERS, type TestCluster } from './clusters.ts'
 import { type Installation, nameOf, ROWS } from './install/deploy-switch/table.ts'
 
-/** Each earlier release takes a build of its own, so only these scenarios get their images. */
-const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
-  releases: RELEASES,
-  'helm-upgrade': [LAST_RELEASE],
-  'last-release': [LAST_RELEASE],
-  'full-node': [releaseAt('9457ba49')],
-  'second-day': [releaseAt('669e073f')],
-  'last-address': [releaseAt('cf5a8bad')],
-  'undone-mistakes': [releaseAt('9457ba49')],
-  'service-records': [releaseAt('6a136a20')],
-  'shared-address': [releaseAt('6a136a20')],
-  dhcp: [releaseAt('910fd07')],
-}
+/** The last release takes a build of its own, so only these scenarios get its images. */
+const WITH_LAST_RELEASE = ['releases', 'helm-upgrade', 'last-release', 'full-node', 'second-day', 'service-records']
 
 const { values, positionals: wanted } = parseArgs({
   options: {
@@ -106,10 +88,11 @@ async function buildImages({ name, images, scenarios, rows = [], installations =
   console.log(`metallb: building the images for the cluster '${name}'`)
   if (scenarios.includes('release-package')) {
     await publishReleases(1)
-    await cloneRelease(LAST_WITHOUT_INSTALL)
+    await cloneRelease(LAST_RELEASE)
     return [await busyboxArchive()]
   }
-  const archives = [await metallbArchive(scenarios.flatMap(scenario => RELEASES_OF[scenario] ?? []))]
+  const needsLastRelease = scenarios.some(scenario => WITH_LAST_RELEASE.includes(scenario))
+  const archives = [await metallbArchive(needsLastRelease ? [LAST_RELEASE] : [])]
   const ofUpstream = await archivesOf([...rows, ...installations])
   if (images === 'none') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.

@@ -1,7 +1,6 @@
 /** Addresses from dnsmasq on the router, with the CRD and the permissions of the chart. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { unusedPermissions } from '../../framework/deploy/granted.ts'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { eventually } from '../../framework/eventually.ts'
@@ -19,17 +18,11 @@ import {
   router,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { DhcpScene, dhcpPoolYaml } from '../../framework/lab/dhcp-lab.ts'
 import { answersAlone } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { resourceYaml, webServers } from '../../framework/workloads/index.ts'
 import { Audit } from '../shared/audit.ts'
-
-const WITHOUT_DHCP = releaseAt('910fd07')
-const SPEAKERS = 'daemonset/metallb-speaker'
-/** Longer than speakers need to act on a change. */
-const SETTLE_MS = 3000
 
 // Each test starts with what the one before has left.
 describe('addresses by DHCP', () => {
@@ -116,36 +109,6 @@ describe('addresses by DHCP', () => {
   test('a speaker stops announcing a refused address, even without the controller', async () => {
     const address = await announceFrom('node2')
     await refuseWithoutController(110, 119, () => hasNoOwner(address))
-  })
-
-  describe(`beside a speaker of ${WITHOUT_DHCP.commit} on node2`, needs(WITHOUT_DHCP), () => {
-    before(async () => {
-      await kubectl('patch', SPEAKERS, '--patch={"spec": {"updateStrategy": {"type": "OnDelete"}}}')
-      await kubectl('set', 'image', SPEAKERS, `speaker=placeholder.invalid/metallb-ts/speaker:${WITHOUT_DHCP.commit}`)
-      const onNode2 = ['--selector=app.kubernetes.io/component=speaker', '--field-selector=spec.nodeName=node2']
-      await kubectl('delete', 'pod', ...onNode2)
-      await kubectl('wait', '--for=create', 'pod', ...onNode2)
-      await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'pod', ...onNode2)
-    })
-
-    test('diagnose warns', () =>
-      eventually(async () => assert.match(await diagnose(), /Warning: a speaker of an earlier release runs on node2:/)))
-
-    test('the controller makes it give up a refused address, and it announces the next one', async () => {
-      const address = await announceFrom('node2')
-      await serve(120, 129)
-      await hasNoOwner(address)
-      await scene.agree()
-      await reach(await announceFrom('node2'))
-    })
-
-    test('without the controller it goes on announcing a refused address, as the guide says', async () => {
-      const address = await announceFrom('node2')
-      await refuseWithoutController(130, 139, async () => {
-        await sleep(SETTLE_MS)
-        assert.equal(await owner(address), 'node2')
-      })
-    })
   })
 
   test('without the annotation the Service keeps its address, and its lease is released', async () => {

@@ -1,4 +1,4 @@
-/** Services that 0.1.0 stored keep their addresses through deleted pools, restarts and a restore from a backup. */
+/** Services keep their addresses through deleted pools, restarts and a restore from a backup. */
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { services } from '../../../src/api/index.ts'
@@ -12,20 +12,12 @@ import {
   kube,
   kubectl,
   NAMESPACE,
-  oldPodsEnded,
   owner,
   reach,
   rolledOut,
   shell,
 } from '../../framework/kubernetes/cluster.ts'
-import {
-  applyOnDelete,
-  applyRelease,
-  commandsOf,
-  imagesOf,
-  restartSpeaker,
-} from '../../framework/kubernetes/installation.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { commandsOf } from '../../framework/kubernetes/installation.ts'
 import { until } from '../../framework/until.ts'
 import { poolYaml, resourceYaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 
@@ -58,31 +50,17 @@ async function haveFirstAddresses(from: string): Promise<void> {
   }
 }
 
-async function surviveDeletion(): Promise<void> {
-  const output = await shell(`kubectl delete --namespace=${NAMESPACE} ipaddresspool/lan 2>&1`)
-  assert.match(output, /Warning: pool lan is in use by 2 Services: default\/mail, default\/shop/)
-  assert.deepEqual(await create('new'), ['192.168.10.220'])
-  await kubectl('delete', 'l2advertisement/all')
-  await haveCondition('WaitingForPool')
-  assert.equal(await owner(FIRST.mail), 'node1')
-  await apply(pool('lan', LAN) + ADVERTISEMENT)
-  await haveFirstAddresses('lan')
-  await remove('new')
-}
-
-describe('Services of 0.1.0', needs(releaseAt('cf5a8bad')), () => {
+describe('Services', () => {
   before(async () => {
     await emptyCluster()
-    await applyRelease(releaseAt('cf5a8bad'))
+    await kubectl('apply', '-k', 'deploy')
     await rolledOut()
     await configure(pool('lan', LAN) + pool('spare', SPARE) + ADVERTISEMENT + webServers('web'))
     for (const name of ['old', ...Object.keys(FIRST)]) await create(name)
     await remove('old')
   })
 
-  test('get their record from the new controller', async () => {
-    await applyOnDelete('kubectl kustomize deploy')
-    await oldPodsEnded()
+  test('get a record of their addresses', async () => {
     for (const [name, address] of Object.entries(FIRST)) {
       const record = await until(async () => (await read(name)).metadata.annotations?.[LAST_IPS_ANNOTATION], 'a record')
       assert.equal(record, `default/${name}=${address}`)
@@ -90,15 +68,16 @@ describe('Services of 0.1.0', needs(releaseAt('cf5a8bad')), () => {
     await haveFirstAddresses('lan')
   })
 
-  test('stay announced by a speaker of 0.1.0 while their pool is deleted', async () => {
-    assert.deepEqual(await imagesOf('speaker'), ['placeholder.invalid/metallb-ts/speaker:cf5a8bad'])
-    await surviveDeletion()
-  })
-
-  test('stay announced by a new speaker while their pool is deleted', async () => {
-    await restartSpeaker('node1')
-    await until(() => owner(FIRST.mail), 'an owner')
-    await surviveDeletion()
+  test('stay announced while their pool is deleted', async () => {
+    const output = await shell(`kubectl delete --namespace=${NAMESPACE} ipaddresspool/lan 2>&1`)
+    assert.match(output, /Warning: pool lan is in use by 2 Services: default\/mail, default\/shop/)
+    assert.deepEqual(await create('new'), ['192.168.10.220'])
+    await kubectl('delete', 'l2advertisement/all')
+    await haveCondition('WaitingForPool')
+    assert.equal(await owner(FIRST.mail), 'node1')
+    await apply(pool('lan', LAN) + ADVERTISEMENT)
+    await haveFirstAddresses('lan')
+    await remove('new')
   })
 
   test("get their addresses again from the guide's backup", async () => {

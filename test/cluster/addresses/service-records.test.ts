@@ -1,4 +1,4 @@
-/** The controller's records survive tools that own the Services, an upgrade from 0.2.0, and a rollback to it. */
+/** The controller's records survive tools that own the Services, an upgrade from the last release, and a rollback. */
 import assert from 'node:assert/strict'
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,16 +20,13 @@ import {
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { commandsOf, restartSpeaker } from '../../framework/kubernetes/installation.ts'
-import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { SERVICES, serviceYaml } from '../../framework/workloads/index.ts'
-import { helmOf } from '../shared/helm-switch.ts'
 
 /** No change of the pools has taken an address here, so there is no record of former ones. */
 const USUAL_RECORDS = ['pool', 'lastIps', 'layer2Owner'] as const
-const RELEASE = releaseAt('6a136a20')
-const [BY_KUSTOMIZE = '', BY_HELM = '', REMOVE_CONDITIONS = ''] = commandsOf('CHANGELOG.md', '0.2.0')
 
 const read = async (name: string) => recordsOf(await kube.get(services, { namespace: 'default', name }))
 
@@ -49,25 +46,15 @@ async function addFlag(flag: string): Promise<void> {
   await rolledOut()
 }
 
-/** Makes `dir` look like a user's checkout of the old release, with a kustomization. */
+/** Makes `dir` look like a user's checkout of the last release, with a kustomization. */
 function writeOldCheckout(): void {
   const kustomization = {
     resources: ['deploy/native'],
     replicas: [{ name: 'controller', count: 1 }],
     patches: [{ target: { kind: 'Deployment', name: 'controller' }, patch: flagPatch('--no-fail-back') }],
   }
-  symlinkSync(join(folderOf(RELEASE), 'deploy'), join(dir, 'deploy'))
+  symlinkSync(join(folderOf(LAST_RELEASE), 'deploy'), join(dir, 'deploy'))
   writeFileSync(join(dir, 'kustomization.yaml'), JSON.stringify(kustomization))
-}
-
-const speakerPods = async () => (await kubectl('get', 'pods', '--output=name')).match(/.*speaker.*/g)
-
-/** Runs the guide's commands, which must restore the annotations and replace no speaker. */
-async function rollControllerBack(commands: string): Promise<void> {
-  const speakers = await speakerPods()
-  await shell(`cd ${dir}\n${commands}`, { REVISION: '1' })
-  await untilAll('the annotations of 0.2.0', ({ annotations }) => annotations[OWNER_ANNOTATION])
-  assert.deepEqual(await speakerPods(), speakers)
 }
 
 const setController = (tag: string) =>
@@ -77,7 +64,7 @@ const setSpeakers = (tag: string) =>
 const setStrategy = (type: string) =>
   kubectl('patch', 'daemonset/speaker', `--patch=${JSON.stringify({ spec: { updateStrategy: { type } } })}`)
 
-describe("the controller's records", needs(RELEASE), () => {
+describe("the controller's records", needs(LAST_RELEASE), () => {
   let load: Load
   let elected: ReadonlyMap<string, string>
 
@@ -116,7 +103,7 @@ describe("the controller's records", needs(RELEASE), () => {
     await swapOwners()
   })
 
-  test('an upgrade from 0.2.0 takes them into the status, and moves no address', () =>
+  test('an upgrade from the last release keeps them, and moves no address', () =>
     load.isUndisturbedBy(async () => {
       await Promise.all([setController(VERSION), setSpeakers(VERSION)])
       await rolledOut()
@@ -160,25 +147,24 @@ describe("the controller's records", needs(RELEASE), () => {
     await haveOnlyPoolAnnotation()
   })
 
-  test('speakers of both releases agree on the owners of Services without copies', async () => {
-    await setStrategy('OnDelete')
-    await setSpeakers(RELEASE.commit)
-    await restartSpeaker('node2')
-    await areSpread()
-    await setSpeakers(VERSION)
-    await setStrategy('RollingUpdate')
-    await rolledOut()
-    await swapOwners()
-  })
-
-  test('a rollback to 0.2.0 that starts with the controller moves no address', () =>
+  test('speakers of both releases agree on the owners of Services without copies', () =>
     load.isUndisturbedBy(async () => {
-      await rollControllerBack(BY_KUSTOMIZE)
-      await kubectl('apply', '-k', dir)
-      await rolledOut()
-      await shell(REMOVE_CONDITIONS)
-      await untilAll('the conditions to go', ({ records }) => records === undefined)
+      await setStrategy('OnDelete')
+      await setSpeakers(LAST_RELEASE.commit)
+      await restartSpeaker('node2')
     }))
+
+  test('a rollback to the last release moves no address', () =>
+    load.isUndisturbedBy(async () => {
+      await kubectl('apply', '-k', dir)
+      await setStrategy('RollingUpdate')
+      await rolledOut()
+    }))
+
+  test('the command that removes the conditions also ends the dispute about the copies', async () => {
+    await shell(commandsOf('docs/reference/addresses.md', 'Remove the records')[0]!)
+    await areAllCopied()
+  })
 
   test('after kubectl replace, a backup without status has the addresses', async () => {
     await setController(VERSION)
@@ -223,27 +209,5 @@ describe("the controller's records", needs(RELEASE), () => {
     await until(async () => (await read('web-3')).records?.layer2Owner, 'a recorded owner')
     await setServiceType('web-3', 'ClusterIP')
     await until(async () => (await read('web-3')).records === undefined, 'the conditions to go')
-  })
-
-  test('with Helm and high availability, a rollback that starts with the controller moves no address', async () => {
-    const helm = helmOf(4).succeeds
-    const chart = 'deploy/helm/metallb'
-    const oldChart = join(folderOf(RELEASE), chart)
-    const oldValues = [`--values=${oldChart}/values-high-availability.yaml`, '--set=frrk8s.enabled=false']
-    const newValues = '--set=highAvailability=true,controller.flags.service-annotations=false'
-    await emptyCluster()
-    await helm('install', 'metallb', oldChart, '--create-namespace', ...oldValues)
-    await helm('upgrade', 'metallb', chart, '--reset-then-reuse-values', newValues)
-    await rolledOut()
-    load = await Load.start()
-    elected = new Map(load.owners)
-    await swapOwners()
-    await untilAll('no copy of the owner', ({ annotations }) => !annotations[OWNER_ANNOTATION])
-
-    await load.isUndisturbedBy(async () => {
-      await rollControllerBack(BY_HELM)
-      await helm('rollback', 'metallb', '1')
-      await rolledOut()
-    })
   })
 })

@@ -19,14 +19,12 @@ import {
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { commandsOf, install, startRouter } from '../../framework/kubernetes/installation.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { BGP_GUIDE } from '../../framework/routers/bgp-router.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
 import { answersAlone } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
 import { layer2Yaml, WEB_CONTAINER, webServers, workloadYaml } from '../../framework/workloads/index.ts'
 
-const RELEASE = releaseAt('6a136a20')
 const GUIDE = 'docs/guide/shared-address.md'
 const [EXAMPLE = '', WORKLOADS = ''] = readFileSync(GUIDE, 'utf8').match(/(?<=```yaml\n).*?(?=```)/gs) ?? []
 const ON_LINK = SERVICE_RANGE.split(/[-/]/)[0]!
@@ -212,17 +210,5 @@ describe('Local Services with different Pods on one address', () => {
     const mode = () => inDefault('get', 'service/game-tcp', '-o=jsonpath={.status.loadBalancer.ingress[0].ipMode}')
     await until(async () => (await mode()) === 'VIP', 'ipMode VIP')
     await reach(GAME)
-  })
-
-  test('with the controller of 0.2.0 the first Service keeps the address', needs(RELEASE), async () => {
-    await kubectl(
-      'set',
-      'image',
-      'deployment/controller',
-      `*=placeholder.invalid/metallb-ts/controller:${RELEASE.commit}`,
-    )
-    await until(async () => /<pending>/.test(await inDefault('get', 'service/mail')), 'mail to lose the address')
-    await isRoutedTo('node1', 'node2', 'node3')
-    assert.deepEqual(await addressesOf('web'), [ON_LINK])
   })
 })

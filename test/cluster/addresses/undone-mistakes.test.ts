@@ -4,9 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { stringify } from 'yaml'
-import { recordsOf, services } from '../../../src/api/index.ts'
+import { services } from '../../../src/api/index.ts'
 import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../src/core/kubernetes/service.ts'
-import { VERSION } from '../../../tools/manifests/version.ts'
 import { eventually } from '../../framework/eventually.ts'
 import {
   addressesOf,
@@ -23,10 +22,8 @@ import {
   whenWebhookAnswers,
 } from '../../framework/kubernetes/cluster.ts'
 import { install } from '../../framework/kubernetes/installation.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { poolYaml, resourceYaml, serviceYaml, webServers } from '../../framework/workloads/index.ts'
 
-const RELEASE = releaseAt('9457ba49')
 const RIGHT = '192.168.10.200-192.168.10.210'
 const WRONG = '192.168.19.200-192.168.19.210'
 const FIRST = { photos: '192.168.10.201', chat: '192.168.10.202' }
@@ -55,12 +52,6 @@ function expectAddresses(expected: Record<string, string>): Promise<void> {
   })
 }
 
-async function setController(tag: string): Promise<void> {
-  await kubectl('set', 'image', 'deployment/controller', `*=placeholder.invalid/metallb-ts/controller:${tag}`)
-  await rolledOut()
-  await oldPodsEnded()
-}
-
 before(async () => {
   await install('native')
   await configure(poolYaml('lan', RIGHT) + resourceYaml('L2Advertisement', 'all') + webServers('web'))
@@ -85,27 +76,6 @@ describe('a pool with a gap', () => {
     await setRange(RIGHT)
     await expectAddresses(FIRST)
     for (const address of Object.values(FIRST)) await reach(address)
-  })
-
-  test('keeps its records through a rollback to 0.6.0, which ignores them', needs(RELEASE), async () => {
-    const formerOf = async (name: string) => recordsOf(await read(name)).records?.formerIps
-    await setRange(WRONG)
-    await eventually(async () => assert.match((await formerOf('chat'))!.value, /=192\.168\.10\.202\b/))
-    const [record, addresses] = [await formerOf('chat'), await addressesOf('chat')]
-
-    await setController(RELEASE.commit)
-    await apply(serviceYaml('new', 'web'))
-    await addressesOf('new')
-    assert.deepEqual(await addressesOf('chat'), addresses)
-    await setRange('192.168.17.200-192.168.17.210')
-    await eventually(async () => assert.match((await addressesOf('chat')).join(), /^192\.168\.17\./))
-    assert.deepEqual(await formerOf('chat'), record)
-    assert.doesNotMatch(await eventsOf('chat'), /unknownAnnotation|AnnotationContested/)
-
-    await setController(VERSION)
-    await setRange(RIGHT)
-    await expectAddresses({ ...FIRST, new: '192.168.10.200' })
-    await inDefault('delete', 'service/new')
   })
 
   test('does not take a Service back from another pool, but event and explain say how', async () => {

@@ -21,7 +21,7 @@ import {
 } from '../../framework/kubernetes/cluster.ts'
 import { removalScripts, scriptsIn } from '../../framework/kubernetes/installation.ts'
 import { CLONE, printedLine, readPublished } from '../../framework/kubernetes/setup/published.ts'
-import { cloneOf, LAST_WITHOUT_INSTALL, needs } from '../../framework/kubernetes/setup/releases.ts'
+import { cloneOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { KUBERNETES, OLDEST_NODE } from '../../framework/programs.ts'
 import { Load } from '../../framework/traffic/load.ts'
 import { until } from '../../framework/until.ts'
@@ -128,9 +128,9 @@ describe('with the registry of the release', () => {
     }
   })
 
-  test('metallbctl upgrades what npm run deploy of 0.6.0 has installed', needs(LAST_WITHOUT_INSTALL), async () => {
+  test('metallbctl upgrades what npm run deploy of the last release has installed', needs(LAST_RELEASE), async () => {
     await emptyCluster()
-    await shell(`cd '${cloneOf(LAST_WITHOUT_INSTALL)}'; npm run deploy -- --addresses 192.168.10.199 --yes`)
+    await shell(`cd '${cloneOf(LAST_RELEASE)}'; npm run deploy -- --addresses 192.168.10.199 --yes`)
     const load = await Load.start()
     await load.isUndisturbedBy(async () => {
       await asUser('metallbctl install --yes')

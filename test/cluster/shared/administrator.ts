@@ -49,8 +49,6 @@ export class Administrator {
   /** The ranges that the administrator last asked for in the pool `default`. */
   #wish: readonly string[] = []
   #lastHost = 199
-  /** Rollbacks leave out the revision of 0.4.0, whose Job does not know the rule. */
-  #firstRevision = 1
   #conflictFlags: string[] = []
 
   constructor(seed: number) {
@@ -60,7 +58,6 @@ export class Administrator {
   async install(chart: string, args: readonly string[]): Promise<void> {
     const address = this.#unusedAddress()
     await this.#succeeds(this.#helm('install', chart, '--create-namespace', ...args, this.#wishFor([`${address}/32`])))
-    if (chart !== CHART) this.#firstRevision = 2
     await this.#addService('web', address)
   }
 
@@ -118,7 +115,6 @@ export class Administrator {
   /** The first try has a wrong range. With Helm it leaves a failed release, which the second try upgrades. */
   async uninstallAndReinstall(): Promise<void> {
     this.#conflictFlags = []
-    this.#firstRevision = 1
     const { code, stderr } = await this.#helm('uninstall', '--wait')
     assert.equal(code, 0, stderr)
     const refusal = await this.#upgrade(...SETTINGS, this.#wishFor([`${this.#unusedAddress()}/32`]))
@@ -157,8 +153,7 @@ export class Administrator {
   }
 
   async rollBack(): Promise<void> {
-    const revisions = (await goodRevisions()).filter(revision => Number(revision) >= this.#firstRevision)
-    await this.#rollBackTo(this.pick(...revisions))
+    await this.#rollBackTo(this.pick(...(await goodRevisions())))
   }
 
   async replaceSecret(): Promise<void> {

@@ -9,14 +9,12 @@ import { CHART } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
 import { apply, emptyCluster, kubectl, NAMESPACE, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
 import { installedByOperator, metallbResource } from '../../framework/kubernetes/installation.ts'
-import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { helmOf } from '../shared/helm-switch.ts'
 import { FROM_REGISTRY } from '../shared/own-images.ts'
 
 const MANIFESTS = 'deploy/all-in-one/metallb-native-high-availability.yaml'
-/** Its controllers have the class of the speakers. */
-const RELEASE = releaseAt('9457ba49')
 
 beforeEach(emptyCluster)
 afterEach(removeFiller)
@@ -100,15 +98,19 @@ test('a single controller with a request of its own waits for the room of the ol
   assert.equal(await isFillerThere(), true)
 })
 
-test('Helm upgrades two controllers of 0.6.0, and the Pod of the user stays', needs(RELEASE), async () => {
-  const values = '--set=frrk8s.enabled=false,addresses={192.168.10.200/32}'
-  await helmOf(4).succeeds('install', 'metallb', `${folderOf(RELEASE)}/${CHART}`, '--create-namespace', values)
-  await rolledOut()
-  await fillNode()
-  await helmOf(4).succeeds('upgrade', 'metallb', CHART, values, FROM_REGISTRY)
-  await rolledOut()
-  assert.deepEqual(await requests(), ['100m'])
-  assert.equal(await isFillerThere(), true)
-  // Neither the finished Job of 0.6.0 nor the new one is in the way of this usual command.
-  await kubectl('wait', '--for=condition=ready', 'pod', '--selector=app.kubernetes.io/name=metallb')
-})
+test(
+  'Helm upgrades two controllers of the last release, and the Pod of the user stays',
+  needs(LAST_RELEASE),
+  async () => {
+    const values = '--set=frrk8s.enabled=false,addresses={192.168.10.200/32}'
+    await helmOf(4).succeeds('install', 'metallb', `${folderOf(LAST_RELEASE)}/${CHART}`, '--create-namespace', values)
+    await rolledOut()
+    await fillNode()
+    await helmOf(4).succeeds('upgrade', 'metallb', CHART, values, FROM_REGISTRY)
+    await rolledOut()
+    assert.deepEqual(await requests(), ['100m'])
+    assert.equal(await isFillerThere(), true)
+    // Neither the finished Job of the last release nor the new one is in the way of this usual command.
+    await kubectl('wait', '--for=condition=ready', 'pod', '--selector=app.kubernetes.io/name=metallb')
+  },
+)

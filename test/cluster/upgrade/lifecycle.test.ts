@@ -1,6 +1,6 @@
 /**
  * The life of an installation with each tool: switch from upstream, upgrade and roll back under load, remove, install
- * on the empty cluster. All tags stand for the image of this checkout; releases.test.ts has earlier releases.
+ * on the empty cluster. All tags stand for the image of this checkout; releases.test.ts has the last release.
  */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'

@@ -1,5 +1,5 @@
 /**
- * From each earlier release to this one and back, under load. After that, speakers of both releases work together: one
+ * From the last release to this one and back, under load. After that, speakers of both releases work together: one
  * node answers for each address, and another takes over when it is cut off.
  */
 
@@ -8,18 +8,17 @@ import { before, describe, test } from 'node:test'
 import { emptyCluster, kubectl, reach, rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
 import { applyOnDelete, applyRelease, imagesOf, restartSpeaker } from '../../framework/kubernetes/installation.ts'
-import { needs, RELEASES, type Release } from '../../framework/kubernetes/setup/releases.ts'
+import { LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { answersAlone, Load, successorOf } from '../../framework/traffic/load.ts'
 
-for (const release of RELEASES) describe(`release ${release.commit} and this one`, needs(release), () => tests(release))
+const { commit } = LAST_RELEASE
 
-function tests(release: Release): void {
-  const { commit } = release
+describe(`release ${commit} and this one`, needs(LAST_RELEASE), () => {
   let load: Load
 
   before(async () => {
     await emptyCluster()
-    await applyRelease(release)
+    await applyRelease(LAST_RELEASE)
     await rolledOut()
     load = await Load.start()
   })
@@ -32,7 +31,7 @@ function tests(release: Release): void {
 
   test(`a rollback to ${commit} moves no address and fails no request`, () =>
     load.isUndisturbedBy(async () => {
-      await applyRelease(release)
+      await applyRelease(LAST_RELEASE)
       await rolledOut()
     }))
 
@@ -56,4 +55,4 @@ function tests(release: Release): void {
       }
       await load.ownersAreTheSame()
     })
-}
+})

@@ -1,9 +1,3 @@
-/**
- * An administrator's commands in a random order: none takes an address from a Service without consent, and in the end
- * the last wish is in effect, at the latest after the consent that was offered for it. `SEED=7` runs one seed.
- * Odd seeds start from 0.4.0, and the seed also chooses Helm 3 or Helm 4.
- */
-import assert from 'node:assert/strict'
 import { dirname, join } from 'node:path'
 import { before, test } from 'node:test'
 import { PLACEHOLDER_REGISTRY } from '../../../src/core/kubernetes/images.ts'
@@ -11,9 +5,9 @@ import { IMAGES, NO_REGISTRY } from '../../../src/install/images.ts'
 import { contentTag } from '../../../tools/deploy/images.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { CHART, HELM } from '../../framework/deploy/helm.ts'
-import { apply, dir, emptyCluster, kubectl, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
+import { apply, dir, emptyCluster, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
 import { machine } from '../../framework/kubernetes/machine.ts'
-import { folderOf, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { HELM_3 } from '../../framework/programs.ts'
 import { needsUpstream, newestUpstream } from '../../framework/upstream-files.ts'
 import { webServers } from '../../framework/workloads/index.ts'
@@ -22,9 +16,7 @@ import { Administrator, baseArgs } from '../shared/administrator.ts'
 import { inNativeMode, writeUpstreamChart } from '../shared/upstream-release.ts'
 
 const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : [1, 2, 3, 4]
-/** 0.4.0, whose Secret owns its objects. */
-const OLD = releaseAt('669e073f')
-const OLD_TAG = `${OLD.version}-deploy.${OLD.commit}`
+const OLD_TAG = `${LAST_RELEASE.version}-deploy.${LAST_RELEASE.commit}`
 const COMMANDS = [
   'widenByHandAndRerun',
   'mistypeRangeTwice',
@@ -58,8 +50,8 @@ async function startAfresh(helm: string): Promise<void> {
 }
 
 /** Each command comes once. */
-function sequenceOf({ pick }: Administrator, first: readonly Command[]): Command[] {
-  const sequence = [...first]
+function sequenceOf({ pick }: Administrator): Command[] {
+  const sequence: Command[] = []
   while (sequence.length < COMMANDS.length) sequence.push(pick(...COMMANDS.filter(one => !sequence.includes(one))))
   return sequence
 }
@@ -72,21 +64,15 @@ before(async () => {
 for (const seed of SEEDS) {
   const isFromOld = seed % 2 === 1
   const usesHelm4 = seed % 4 < 2
-  const title = `seed ${seed}: from ${isFromOld ? OLD.commit : 'this release'}, with Helm ${usesHelm4 ? 4 : 3}`
-  test(title, isFromOld ? needs(OLD) : {}, async t => {
+  const title = `seed ${seed}: from ${isFromOld ? LAST_RELEASE.commit : 'this release'}, with Helm ${usesHelm4 ? 4 : 3}`
+  test(title, isFromOld ? needs(LAST_RELEASE) : {}, async t => {
     await startAfresh(usesHelm4 ? HELM : HELM_3)
     const administrator = new Administrator(seed)
     if (isFromOld) {
-      await nameImages(OLD.commit, OLD_TAG)
-      await administrator.install(join(folderOf(OLD), CHART), baseArgs(OLD_TAG))
+      await nameImages(LAST_RELEASE.commit, OLD_TAG)
+      await administrator.install(join(folderOf(LAST_RELEASE), CHART), baseArgs(OLD_TAG))
     } else await administrator.install(CHART, baseArgs())
-    // The first upgrade of 0.4.0 lacks the values, and the first one that succeeds finds a widened pool.
-    for (const command of sequenceOf(administrator, isFromOld ? ['forgetReuseFlag', 'widenByHandAndRerun'] : []))
-      await t.test(command, async () => {
-        await administrator[command]()
-        const owners = '--output=jsonpath={.items[*].metadata.ownerReferences}'
-        assert.equal(await kubectl('get', 'ipaddresspools,l2advertisements', owners), '')
-      })
+    for (const command of sequenceOf(administrator)) await t.test(command, () => administrator[command]())
     await t.test('the last wish', () => administrator.getLastWish())
   })
 }

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { declaresHeartbeats } from '../../../src/api/index.ts'
 import { must } from '../../../src/lab/index.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
-import { needs, RELEASES } from '../../framework/kubernetes/setup/releases.ts'
+import { LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { needsUpstream, readUpstream, upstreamVersions } from '../../framework/upstream-files.ts'
 
 /** It is generated from the chart. */
@@ -20,10 +20,9 @@ function isOurs(manifest: string): boolean {
 
 test('the Pod of this checkout counts as ours', () => assert.ok(isOurs(readFileSync(MANIFEST, 'utf8'))))
 
-for (const release of RELEASES)
-  test(`the Pod of our release ${release.version ?? release.commit} counts as ours`, needs(release), async () => {
-    assert.ok(isOurs(await must(['git', 'show', `${release.commit}:${MANIFEST}`])))
-  })
+test('the Pod of our last release counts as ours', needs(LAST_RELEASE), async () => {
+  assert.ok(isOurs(await must(['git', 'show', `${LAST_RELEASE.commit}:${MANIFEST}`])))
+})
 
 test("no Pod of upstream's manifests and charts counts as ours", needsUpstream(), () => {
   for (const version of upstreamVersions())

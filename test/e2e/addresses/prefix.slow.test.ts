@@ -1,15 +1,11 @@
 /** An IPv6 prefix that changes under load, with routers that misbehave and processes that restart. */
 import assert from 'node:assert/strict'
-import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, ipAddressPools } from '../../../src/api/index.ts'
 import { type Lab, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
 import { advertisementOf } from '../../../src/testing/controller/link-prefix.ts'
 import { wrongClockEnv } from '../../../src/testing/system/wrong-clock.ts'
 import { eventually } from '../../framework/eventually.ts'
-import { buildRelease, needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
 import { linkLocalOf, Radvd } from '../../framework/routers/radvd.ts'
 import { prefixOf, timeToAnswer, underLoad } from '../../framework/traffic/prefix-load.ts'
 import { PrefixScene, skip } from './prefix-scene.ts'
@@ -163,33 +159,6 @@ describe('an IPv6 prefix that changes', { skip }, () => {
     await scene.allAnswer(8)
     await lab.restartController()
     await scene.servicesHave(8)
-  })
-
-  const release = releaseAt('910fd07')
-  test('a change works beside a speaker without link prefixes, which gets none', needs(release), async t => {
-    const folder = (await buildRelease(release))!
-    await scene.advertise(prefixOf(8))
-    await scene.allAnswer(8)
-    await scene.keepOnly(8)
-    const words = readFileSync(`/proc/${lab.pid('speaker-node3')}/cmdline`, 'utf8').split('\0')
-    await lab.stopSpeaker('node3')
-    const isNewer = (flag: string) => flag.startsWith('--bgp-ready-timeout')
-    const flags = words.slice(words.indexOf('speaker'), -1).filter(flag => !isNewer(flag))
-    const old = lab.node('node3').start([process.execPath, join(folder, release.bundle), ...flags])
-    old.stdout!.resume()
-    try {
-      await eventually(async () => {
-        const json = await scene.metallbctl('explain', 'service', 'default/web-100', '--output=json')
-        assert.match(json, /ipNotAllowed/, 'the old speaker refuses the address')
-        const memberLists = json.replace(/\s/g, '').match(/"members":\["node1","node2","node3"\]/g)
-        assert.equal(memberLists?.length, NODES.length, 'each speaker sees all')
-      })
-      await eventually(async () => assert.deepEqual(new Set(await scene.owners(8)), new Set(['node1', 'node2'])))
-      t.diagnostic(await renumber(8, 9, () => scene.advertise(prefixOf(9))))
-    } finally {
-      if (old.kill('SIGTERM')) await once(old, 'close')
-      await lab.restartSpeaker('node3')
-    }
   })
 
   test('the pool becomes one of whole addresses and follows the link again, and Services keep theirs', async () => {

@@ -13,7 +13,7 @@ import { DRAIN_LABEL, EXCLUDE_LABEL } from '../../../src/core/kubernetes/service
 import { type Lab, SERVICE_RANGE, startLab } from '../../../src/lab/index.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { setUp } from '../../framework/kubernetes/setup/images.ts'
-import { buildRelease, NEWEST_UPSTREAM, needs, RELEASES } from '../../framework/kubernetes/setup/releases.ts'
+import { buildRelease, LAST_RELEASE, NEWEST_UPSTREAM, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { kubectl } from '../../framework/lab/commands.ts'
 import { addressOf, arp, isAnswered, whyNoLab } from '../../framework/lab/harness.ts'
 import { upstreamFolder } from '../../framework/programs.ts'
@@ -25,10 +25,13 @@ const OTHER = 'node3'
 const SERVICES = Array.from({ length: 9 }, (_, index) => `web-${index}`)
 /** Upstream's speaker has these flags too. */
 const COMMON_FLAG = /^--(namespace|pod-name|kubeconfig|node-name|ml-[a-z-]+)=/
-const RELEASE = RELEASES.at(-1)!
 
-describe(`beside a speaker of ${RELEASE.version}`, { skip: whyNoLab() ?? needs(RELEASE).skip }, () => {
-  const command = async () => [process.execPath, join((await buildRelease(RELEASE))!, RELEASE.bundle), 'speaker']
+describe(`beside a speaker of ${LAST_RELEASE.version}`, { skip: whyNoLab() ?? needs(LAST_RELEASE).skip }, () => {
+  const command = async () => [
+    process.execPath,
+    join((await buildRelease(LAST_RELEASE))!, LAST_RELEASE.bundle),
+    'speaker',
+  ]
   tests(command, { knowsDrain: true })
 })
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DEMO_MANIFEST, startLab, waitFor } from '../../../src/lab/index.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from '../../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
 import { failProxyCheck } from '../proxy-health.ts'
@@ -13,8 +13,6 @@ const SILENCE_MS = 5000
 
 /** The other nodes give up a holder well within this time. */
 const OUTAGE_MS = 20_000
-
-const RELEASE = releaseAt('1a0e5a03')
 
 /** kubelet waits this long after the third kill. */
 const BACK_OFF_MS = 40_000
@@ -85,10 +83,10 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await timeOfReset(t, open)
   })
 
-  test('they are kept beside an agent of 0.5.0, which expects claims each second', needs(RELEASE), async t => {
+  test('they are kept beside an agent of the last release', needs(LAST_RELEASE), async t => {
     const net = await start(t)
     await net.lab.keepConnections.start()
-    const log = await net.runRelease(t, 2, RELEASE)
+    const log = await net.runRelease(t, 2, LAST_RELEASE)
     const first = await net.openThrough(t, 1)
     await net.hasHop(2, 'first_hop', 1)
     await sleep(OUTAGE_MS)

@@ -5,13 +5,11 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { waitFor } from '../../../src/lab/index.ts'
-import { needs, releaseAt } from '../../framework/kubernetes/setup/releases.ts'
+import { LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { ADDRESSES, allAre, COUNT, KeepingLab } from '../../framework/lab/keep-connections-lab.ts'
 import { whyNoRoot, whyNotInstalled } from '../../framework/skip.ts'
 import { usePorts } from '../../framework/traffic/connections/index.ts'
 
-/** The last one that resets every passed ACK that it does not know. */
-const RELEASE = releaseAt('9457ba49')
 const FIRST_PORT = 3000
 
 /** node1 to node3 have had connections, so a packet visits them in this order. */
@@ -85,8 +83,8 @@ describe('packets outside the window', { skip: whyNoRoot() ?? whyNotInstalled('n
   })
 
   for (const earlier of [2, 3])
-    test(`cause no reset if node${earlier} has an agent of 0.6.0`, needs(RELEASE), async t => {
-      const net = await start(t, net => net.runRelease(t, earlier, RELEASE))
+    test(`cause no reset if node${earlier} has an agent of the last release`, needs(LAST_RELEASE), async t => {
+      const net = await start(t, net => net.runRelease(t, earlier, LAST_RELEASE))
       await survivesStrayPackets(t, net, earlier)
     })
 })

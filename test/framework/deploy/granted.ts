@@ -14,8 +14,7 @@ interface RbacObject extends Manifest {
 
 /** By Role and right. docs/COMPATIBILITY.md has the same list. */
 const REASONS: Readonly<Record<string, string>> = {
-  'controller: update secrets':
-    'builds before 0.1.0 and upstream write the certificate with it, also during an upgrade',
+  'controller: update secrets': 'upstream writes the certificate with it, also during a switch',
   'metallb-system:controller: update validatingwebhookconfigurations': 'upstream writes the caBundle with it',
   'metallb-system:controller: update customresourcedefinitions': 'upstream writes the caBundle with it',
   'metallb-system:controller: delete configurationstates':

@@ -29,7 +29,7 @@ source /usr/lib/frr/frrcommon.sh
 exec /usr/lib/frr/watchfrr $(daemon_list)
 `
 
-/** The images of this checkout and of these earlier releases, and busybox. */
+/** The images of this checkout and of these releases, and busybox. */
 export async function metallbArchive(releases: readonly Release[] = []): Promise<string> {
   if (!(await areImagesCurrent([OWN]))) await must([process.execPath, 'tools/image/main.ts', `--arch=${OWN}`], SLOW)
   const layout = emptyFolder('metallb')
@@ -52,7 +52,7 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
       await umoci('config', image, `--tag=${name}`, ...entrypoint.map(word => `--config.entrypoint=${word}`))
       await addNames(`${layout}:${name}`, [`${REGISTRY}/${daemon}:${release.commit}`])
       // The name in the release's own chart.
-      if (release.version) await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
+      await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
     }
   }
   // containerd cannot start an image that also has a name without a registry.

@@ -1,37 +1,25 @@
-/** Earlier releases of ours, built from this repository's history once and kept in build/releases. */
+/** Our last release, built from this repository's history once and kept in build/releases. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { PREVIOUS_RELEASE } from '../../../../src/install/plan/difference/version.ts'
 import { must } from '../../../../src/lab/index.ts'
 import { OWN_ARCHITECTURE } from '../../../../tools/image/layers.ts'
 
 export interface Release {
   readonly commit: string
-  /** The tag of its images in its own chart. Releases before 0.1.0 have only their commit. */
-  readonly version?: string
+  /** The tag of its images in its own chart. */
+  readonly version: string
   /** Where its build puts the daemons. */
   readonly bundle: string
 }
 
-/** The newest last. */
-export const RELEASES: readonly Release[] = [
-  { commit: 'afd9adb', bundle: 'dist/metallb.js' },
-  { commit: '910fd07', bundle: 'dist/daemons/metallb.js' },
-  { commit: 'cf5a8bad', version: '0.1.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '6a136a20', version: '0.2.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '35e4f190', version: '0.3.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '669e073f', version: '0.4.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '1a0e5a03', version: '0.5.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '9457ba49', version: '0.6.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: 'a7d99726', version: '0.7.0', bundle: 'dist/daemons/metallb.js' },
-  { commit: '3ae035a7', version: '0.8.0', bundle: 'dist/daemons/metallb.js' },
-]
-
-/** It can have the version of this checkout, so tests tell their images apart by the commit. */
-export const LAST_RELEASE: Release = RELEASES.at(-1)!
-
-/** Its installer is `npm run deploy`, which needs a clone. */
-export const LAST_WITHOUT_INSTALL: Release = releaseAt('9457ba49')
+/** This release can have the version of the checkout, so tests tell their images apart by the commit. */
+export const LAST_RELEASE: Release = {
+  commit: '3ae035a7',
+  version: PREVIOUS_RELEASE,
+  bundle: 'dist/daemons/metallb.js',
+}
 
 /** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
 export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
@@ -43,10 +31,6 @@ const SOURCES = ['deploy', 'docs', 'src', 'tools', 'package.json', 'package-lock
 const PRODUCTS = ['dist', 'package.json', 'node_modules/koffi', 'node_modules/@koromix']
 const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline']
 const INSTALL_MS = 400_000
-
-export function releaseAt(commit: string): Release {
-  return RELEASES.find(release => release.commit === commit)!
-}
 
 function isInClone({ commit }: Release): boolean {
   return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`]).status === 0
