@@ -48,7 +48,7 @@ for (const balanced of [false, true])
     assert.deepEqual(owners([SECOND], listsOf(2), {}, balanced), before)
   })
 
-test('speakers of upstream and of builds before 0.1.0 are not elected for such addresses, but for all others', () => {
+test('speakers of upstream are not elected for such addresses, but for all others', () => {
   const reports = new Map([['node-a', aReport()]])
   const ipv6 = HOSTS.map(host => [`2001:db8:1::${host}`])
   assert.deepEqual(new Set(owners([FIRST], ipv6, { reports })), new Set(['node-a']))

@@ -56,7 +56,7 @@ const BLOCKED = { check: 'probes', traffic: 'TCP 10250', nodes: ['n2'], disables
 const LINES: [what: string, changes: KubeObject[], line: string, view?: object][] = [
   ['all options', [], `keepConnections, noFailBack, avoidDeadNodes, ${REMOVAL}`],
   [
-    'the values file of 0.2.0',
+    'only some options',
     [controller(['--no-fail-back=true', '--fast-endpoint-removal=true']), ...NODES.map(name => agent(name, [KEEP]))],
     'keepConnections, noFailBack, fastEndpointRemoval; off: avoidDeadNodes, removeBackendEndpoints',
   ],

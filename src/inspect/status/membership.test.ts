@@ -48,7 +48,7 @@ const DIFFERS =
 const REFUSALS: [what: string, members: string[], code: string, from: string, failures: string[]][] = [
   ['a speaker with another key', ['n1'], 'BAD_KEY', '10.0.0.2', [DIFFERS]],
   ['a speaker without a key', ['n1'], 'NOT_ENCRYPTED', 'fd00::2', [DIFFERS]],
-  ['a speaker with another key, reported with its port', ['n1'], 'BAD_KEY', '10.0.0.2:40122', [DIFFERS]],
+  ['a speaker with another key, as a bundle of 0.1.0 has it', ['n1'], 'BAD_KEY', '10.0.0.2:40122', [DIFFERS]],
   ['a stranger, while a speaker is missing', ['n1'], 'BAD_KEY', '10.0.0.22', []],
   ['a speaker that has become a member since', ['n1', 'n2'], 'BAD_KEY', '10.0.0.2', []],
   ['a speaker, for another reason', ['n1'], 'RATE_LIMITED', '10.0.0.2', []],

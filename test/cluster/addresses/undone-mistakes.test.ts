@@ -15,9 +15,7 @@ import {
   kube,
   kubectl,
   metallbctl,
-  oldPodsEnded,
   reach,
-  rolledOut,
   shell,
   whenWebhookAnswers,
 } from '../../framework/kubernetes/cluster.ts'

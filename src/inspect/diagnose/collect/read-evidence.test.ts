@@ -327,7 +327,7 @@ test('a watch that works again, or that lists instead, is no complaint', async (
     failed('secrets'),
     failed('nodes'),
     { ...failed('pods'), fallback: true },
-    { level: 'info', op: 'watch', resource: 'secrets', msg: 'works' },
+    { level: 'info', op: 'watch', resource: 'secrets', msg: 'works', recovered: true },
   ]
   const log = entries.map(entry => JSON.stringify(entry)).join('\n')
   const said = await complaintsOf(pod('controller', 'controller-0'), 'controller', undefined, reading({}, log))

@@ -47,7 +47,7 @@ testPhase('endpoints', [
   ['one answers', () => aboutService(probed()), ANSWERS],
   ['two ports of one endpoint count once', () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }), ANSWERS],
   [
-    'silence on UDP is not a test, also on port 53 with speakers up to 0.4.0',
+    'silence on UDP is not a test, also on port 53 without a DNS query',
     () => fromAll(TO.endpoint, { ...TO.endpoint, port: 53, protocol: 'UDP' }),
     ANSWERS,
     'skipped answer: UDP port 53 was not tested: a server need not answer an empty datagram',
