@@ -9,9 +9,9 @@ import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { isHighlyAvailable } from './high-availability.ts'
 
-export const SPEAKER_CLASS = 'metallb-system-speaker'
+const SPEAKER_CLASS = 'metallb-system-speaker'
 /** This class never preempts. */
-export const CONTROLLER_CLASS = 'metallb-system-controller'
+const CONTROLLER_CLASS = 'metallb-system-controller'
 /** What each Pod requests with deploy/high-availability. */
 export const SMALL_CPU_REQUEST = '25m'
 /** By the name of the workload, as with deploy/speaker-priority. */

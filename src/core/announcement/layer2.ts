@@ -297,8 +297,8 @@ export class Layer2Planner {
   }
 
   /**
-   * Places every address of the cluster at once, among its most preferred candidates. Addresses with a prefix from a link
-   * are placed by themselves. Speakers of 0.8.0 do so, and all speakers must reach the same placement.
+   * Places every address of the cluster at once, among its most preferred candidates. Addresses with a prefix from a
+   * link are placed by themselves. Speakers of 0.8.0 do so, and all speakers must reach the same placement.
    */
   #placeAll({ announceable }: GroupElection): Placement {
     const isFromLink = announceable.some(hasLinkPrefix)

@@ -111,7 +111,7 @@ test('clients stay with the node while its speaker restarts', () => {
   for (const node of state.members!) assert.deepEqual(planner.stoppedBefore(node, admitted), ['node-b'])
 })
 
-test('all decisions are repeated when a node gets the address, and when the last speaker of upstream is replaced', () => {
+test('all decisions are repeated when a node gets the address, and when a speaker of upstream is replaced', () => {
   const before: Change[] = [{ node: { addresses: [] } }, { reported: { 'node-c': null } }]
   for (const change of before) assert.equal(changesBetween(plan(change).state, plan().state, 'node-a'), 'all')
 })

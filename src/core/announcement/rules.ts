@@ -40,7 +40,7 @@ export const NARROWING_RULES = {
   isPreferredNode: 'with reports',
 } as const satisfies Record<string, Condition>
 
-/** Among the rest, the advertisements' highest preference wins. A tie goes to this rule, and else to the lowest hash. */
+/** Among the rest, the advertisements' highest preference wins. This rule decides a tie, or else the lowest hash. */
 const TIE_BREAKERS = {
   /** With `--no-fail-back`, the node is the owner that the controller has recorded. */
   isRecordedOwner: 'with reports',

@@ -3,8 +3,8 @@
  * syntax of interface names, because a heartbeat with any other name is refused. Its entries begin with a colon, which
  * Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores the entries that it does not know.
  *
- * Speakers of 0.8.0 elect with fewer rules beside a report that lacks `:rec`, the subnets, the addresses, or both `:api`
- * and `:noapi`. So every report has them. docs/release.md lists all that is sent only for that release.
+ * Speakers of 0.8.0 elect with fewer rules beside a report that lacks `:rec`, the subnets, the addresses, or both
+ * `:api` and `:noapi`. So every report has them. docs/release.md lists all that is kept for that release.
  */
 
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'

@@ -65,7 +65,7 @@ test('a speaker applies its status as configReconciler', async t => {
   assert.deepEqual(await appliers(), ['configReconciler status'])
 })
 
-test('the controller takes over a status of another field manager as poolReconciler, keeping other conditions', async t => {
+test('the controller takes over the status of another field manager, keeping other conditions', async t => {
   const { patchStatus, startWith, appliers } = await cluster(t, 'controller')
   const foreign = { ...VALID, type: 'otherReconcilerValid' }
   await patchStatus(foreign, VALID)

@@ -120,7 +120,7 @@ export async function rolledOut(): Promise<void> {
 }
 
 /** A controller that is terminating still answers the webhooks for some seconds. */
-export async function oldPodsEnded(): Promise<void> {
+async function oldPodsEnded(): Promise<void> {
   const isEnding = ({ metadata }: PodResource) => metadata.deletionTimestamp !== undefined
   await until(async () => !(await kube.list(pods, { namespace: NAMESPACE })).some(isEnding), 'the old Pods to end')
 }
