@@ -9,7 +9,7 @@ import type { Connection } from './connection.ts'
 
 type Request = (token: string) => Promise<string>
 
-/** It may query speakers and controllers, and has no permission for any object. */
+/** This account may query speakers and controllers, and has no permission for any object. */
 const QUERY_ACCOUNT = 'metallbctl'
 /** A tenth of the time for which a token is valid. */
 const KEEP_MS = 60_000

@@ -68,9 +68,9 @@ export function lastKnownNode(name: string, { nodes, deletedNodes }: ClusterStat
 
 /** Nodes whose endpoints of one Service changed a moment ago. */
 export interface RecentChange {
-  /** They have got their first endpoint. */
+  /** These nodes have got their first endpoint. */
   readonly gained: ReadonlySet<string>
-  /** They have only terminating endpoints, while another node has a ready one. */
+  /** These nodes have only terminating endpoints, while another node has a ready one. */
   readonly leaving: ReadonlySet<string>
 }
 

@@ -57,7 +57,7 @@ export interface Layer2Decision {
   readonly hasRecord: boolean
   /** This node could announce, and another one wins. */
   readonly losesElection: boolean
-  /** It loses only because another node is the recorded owner. */
+  /** This node loses only because another node is the recorded owner. */
   readonly winsWithoutRecord: boolean
   /** Whether any node is elected. */
   readonly hasOwner: boolean
@@ -77,7 +77,7 @@ interface Owner extends Pick<Layer2Decision, 'interfaces' | 'withheld'> {
 interface GroupElection extends Election, Choice {
   readonly services: readonly string[]
   readonly sharers: readonly Service[]
-  /** Those of the Services that have candidates, the oldest first. */
+  /** The Services that have candidates, the oldest first. */
   readonly announceable: readonly Eligibility[]
 }
 

@@ -101,7 +101,7 @@ export interface Endpoint {
   readonly nodeName?: string
   /** `ready` is absent or true, or `serving` is true. A terminating endpoint that still serves counts. */
   readonly canServe: boolean
-  /** It can serve but is not ready, because its Pod is being deleted. */
+  /** The endpoint can serve but is not ready, because its Pod is being deleted. */
   readonly terminating?: boolean
 }
 
@@ -117,7 +117,7 @@ export interface Node {
   /** A taint says that the machine is off: SHUTDOWN_TAINTS. */
   readonly shutDown?: boolean
   readonly addresses: readonly Address[]
-  /** Those of type InternalIP. An ExternalIP may be on no interface of the node, as with NAT. */
+  /** The addresses of type InternalIP. An ExternalIP may be on no interface of the node, as with NAT. */
   readonly internalAddresses: readonly Address[]
 }
 

@@ -129,7 +129,7 @@ export interface Withheld {
 export interface FrrAddition {
   /** `namespace/name`. */
   readonly key: string
-  /** It has `spec.raw`, whose lines may hold secrets and are not kept. */
+  /** The FRRConfiguration has `spec.raw`, whose lines may hold secrets and are not kept. */
   readonly isRaw: boolean
   readonly nodes: readonly string[]
 }

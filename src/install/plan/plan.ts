@@ -88,7 +88,7 @@ function planForGit(observation: Observation, request: Request, proposal: GitPro
   return { ...plan, findings, git, pullTest: pullTestFor(observation, delivery) }
 }
 
-/** Those of the plan that this command would have, if it could make the change itself. */
+/** The findings of the plan that this command would have, if it could make the change itself. */
 function findingsForGit(observation: Observation, request: Request, proposal: GitProposal & { delivery: Delivery }) {
   const { situation, trial } = observation
   const { change, delivery } = proposal

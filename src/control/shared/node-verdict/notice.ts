@@ -4,7 +4,7 @@ export const NOTICE = {
   /** Both use the same port. The speaker holds it on its address, so no other process can send from there. */
   speakerAddress: '127.0.0.1',
   agentAddress: '127.0.0.2',
-  /** It is sent at each change, and repeated. */
+  /** The notice is sent at each change, and repeated. */
   intervalMs: 1000,
   idleIntervalMs: 10_000,
 } as const

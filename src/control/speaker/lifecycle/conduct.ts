@@ -10,19 +10,19 @@ import { isRejoining } from './step.ts'
 export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'reclaims'> {
   readonly name: SpeakerStateName
   readonly isolation: Isolation
-  /** It has lost its link, or most speakers at once. They probably still have the addresses that it takes over. */
+  /** The node has lost its link, or most speakers at once. They probably still have the addresses that it takes. */
   readonly isCutOff: boolean
-  /** It announces nothing yet, because others are starting too. */
+  /** The speaker announces nothing yet, because others are starting too. */
   readonly waitsForOthers: boolean
   /** Interim owners may still be releasing its addresses. */
   readonly awaitsRelease: boolean
-  /** Its watches have not caught up. */
+  /** The speaker's watches have not caught up. */
   readonly isBehind: boolean
-  /** It has lacked the API server for long while most others had it, so they are preferred. */
+  /** The speaker has lacked the API server for long while most others had it, so they are preferred. */
   readonly isOutdated: boolean
   /**
-   * It may take addresses that nobody answers for: its watches are behind, and it is otherwise healthy. A node that the
-   * others do not hear gets no answer for any address, so their silence tells it nothing.
+   * The speaker may take addresses that nobody answers for: its watches are behind, and it is otherwise healthy.
+   * A node that the others do not hear gets no answer for any address, so their silence tells it nothing.
    */
   readonly mayTakeUnanswered: boolean
   /**
