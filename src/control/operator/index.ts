@@ -3,8 +3,10 @@ export { appliedType } from './kinds.ts'
 export { withModeChange } from './mode-change.ts'
 export { Operator, type OperatorOptions } from './operator.ts'
 export {
+  CONTROLLER_CLASS,
   POD_POLICIES,
   SMALL_CPU_REQUEST,
+  SPEAKER_CLASS,
   withClassAndRequest,
   withPriority,
 } from './priority.ts'

@@ -9,9 +9,9 @@ import type { KubeApi } from '../../ports/index.ts'
 import { withPods } from './desired.ts'
 import { isHighlyAvailable } from './high-availability.ts'
 
-const SPEAKER_CLASS = 'metallb-system-speaker'
+export const SPEAKER_CLASS = 'metallb-system-speaker'
 /** This class never preempts. */
-const CONTROLLER_CLASS = 'metallb-system-controller'
+export const CONTROLLER_CLASS = 'metallb-system-controller'
 /** What each Pod requests with deploy/high-availability. */
 export const SMALL_CPU_REQUEST = '25m'
 /** By the name of the workload, as with deploy/speaker-priority. */
