@@ -63,7 +63,10 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   {
     name: "a report is judged by the time of the speaker's clock",
     file: 'control/shared/dead-nodes/freshness.ts',
-    change: ['if (request === undefined) return Math.abs', 'return Math.abs'],
+    change: [
+      'isFresh({ request }: Finding): boolean {',
+      'isFresh({ request, timeMs }: Finding) { return Math.abs(this.#options.clock.now() - timeMs) <= FRESH_MS;',
+    ],
     breaks: 'endpoints-removed',
     during: ['reboot', 'link-down'],
     option: 'fastEndpointRemoval',
