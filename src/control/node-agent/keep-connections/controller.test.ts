@@ -95,6 +95,22 @@ test('an agent says that it keeps connections only when it has heard another one
   assert.equal(agent.whyNotKeeping(), 'the port is blocked')
 })
 
+test('a link without other nodes does not count, although a restart has put claims on every link', async () => {
+  const { agent, arrivals, clock, events, interfaces, kernel } = await idleAgent()
+  const bridge = {
+    ...LINK,
+    index: 3,
+    name: 'docker0',
+    addresses: [{ address: parseAddress('172.17.0.1'), length: 16 }],
+  }
+  interfaces.set({ ...LINK, carrier: true } as never, { ...bridge, carrier: true } as never)
+  kernel.held.mock.mockImplementation(() => [2, 3].map(index => ({ index, address: WEB })))
+  events.notify('held')
+  await clock.advanceAsync(1000, 250)
+  arrivals.notify({ data: headerOf('request'), from: '192.0.2.2' })
+  assert.equal(agent.whyNotKeeping(), undefined)
+})
+
 test("with Calico's eBPF data plane, an agent never says that it keeps connections", async () => {
   const { agent, arrivals } = await idleAgent({ kind: 'replaced', cni: 'Calico' })
   arrivals.notify({ data: headerOf('request'), from: '192.0.2.2' })

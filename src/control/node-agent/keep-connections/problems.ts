@@ -39,10 +39,11 @@ export function whyUnproven(
   // A host endpoint of Calico drops passed packets in its eBPF programs. The probes do not show that, because they are
   // not packets of a TCP connection.
   if (hasQuirk(cni, 'hidesConnections')) return `connections may not be kept: ${cni} can drop passed packets unseen`
-  // The network may drop broadcasts. But the node may also be the only one on the link, which is no problem.
+  // The network may drop broadcasts. But the node may also be the only one on a link, such as a bridge for containers.
+  // So a link counts if it has a Service's address in its subnet. Claims say nothing: a restart puts them on every link.
   const unheard = links.filter(({ holders }) => !holders.hearsNeighbor)
-  const facesClients = ({ device, own, holders }: Link) =>
-    holders.hasClaims || addresses.some(address => address.family === own.family && isInSubnet(address, device))
+  const facesClients = ({ device, own }: Link) =>
+    addresses.some(address => address.family === own.family && isInSubnet(address, device))
   const link = unheard.length === links.length ? unheard[0] : unheard.find(facesClients)
   return link && `connections are not kept on ${nameOf(link)}: no broadcast of another node agent has arrived there`
 }
