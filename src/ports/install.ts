@@ -41,7 +41,7 @@ export interface Registries {
   checkLogin(registry: string): Promise<{ readonly needsLogin: boolean }>
   /** The user's stored login for this host, as `.dockerconfigjson` in base64. Rejects if there is none. */
   dockerConfigFor(host: string): Promise<string>
-  /** Pushes the chart as charts/metallb. It gets this version, and names the images of that tag in the same registry. */
+  /** Pushes the chart as charts/metallb. It has this version, and names the same registry's images of that tag. */
   pushChart(registry: string, version: string): Promise<void>
 }
 

@@ -31,7 +31,9 @@ export function rewritesFor({ registry, url }: Release): Rewrite[] {
     // Steps that only a clone needs
     [/(?<=^## Images\n\n).*?(?=\n\n## )/gms, `The images of this release are ${images}, for amd64 and arm64.`],
     [/\[push the images\]\(install\.md#images\), and |push the new \[images\]\(install\.md#images\), and /g, ''],
-    [/\[Publish a release\]\(install\.md#images\) to your registry, and let /g, 'Let '],
+    [/You need a clone of this project.*(\n\n.*\n.* --switch) --registry \S+/g, 'Run this:$1'],
+    [/builds and pushes the images and the chart, (checks that a node can pull) them,/g, '$1 the images,'],
+    [/pull the clone and run the same command\. With a release.*/g, 'run the same command of the new release.'],
     [/the chart that \[`npm run release`\].*/g, 'the chart of this release.'],
     [/npm install --global --allow-git=root "git\+file.*\n```\n\n.*/g, `${installPackage}\n\`\`\``],
     // Commands. The guide to installing shows those for a clone beside those for a release.

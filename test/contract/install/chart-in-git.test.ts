@@ -62,7 +62,14 @@ interface Kind {
 
 const PARENT_CHART: Kind = {
   files: [
-    `apiVersion: v2\nname: own\ndependencies:\n  - name: metallb\n    repository: ${UPSTREAM}\n    version: 0.15.3\nversion: 1.0.0\n`,
+    `apiVersion: v2
+name: own
+dependencies:
+  - name: metallb
+    repository: ${UPSTREAM}
+    version: 0.15.3
+version: 1.0.0
+`,
     `metallb:\n${indented(2, VALUES)}other: value\n`,
   ],
   valuesFile: 1,

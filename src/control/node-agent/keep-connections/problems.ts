@@ -40,7 +40,7 @@ export function whyUnproven(
   // not packets of a TCP connection.
   if (hasQuirk(cni, 'hidesConnections')) return `connections may not be kept: ${cni} can drop passed packets unseen`
   // The network may drop broadcasts. But the node may also be the only one on a link, such as a bridge for containers.
-  // So a link counts if it has a Service's address in its subnet. Claims say nothing: a restart puts them on every link.
+  // So a link counts if a Service's address is in its subnet. Claims prove nothing: a restart puts them on all links.
   const unheard = links.filter(({ holders }) => !holders.hearsNeighbor)
   const facesClients = ({ device, own }: Link) =>
     addresses.some(address => address.family === own.family && isInSubnet(address, device))

@@ -28,12 +28,16 @@ export const markForK3s: Mark = ({ release }) =>
   createOfNewKind('helm.cattle.io/v1', 'HelmChart', `metadata: { name: ${release}, namespace: kube-system }`)
 
 export const markForArgoCd: Mark = async upstream => {
-  const source = `{ chart: metallb, repoURL: 'https://metallb.github.io/metallb', targetRevision: ${upstream.row.version} }`
+  const source = {
+    chart: 'metallb',
+    repoURL: 'https://metallb.github.io/metallb',
+    targetRevision: upstream.row.version,
+  }
   const removeLabel = await markWorkloads(upstream, 'label', { 'argocd.argoproj.io/instance': 'metallb' })
   const removeApplication = await createOfNewKind(
     'argoproj.io/v1alpha1',
     'Application',
-    `metadata: { name: metallb, namespace: kube-system }\nspec: { source: ${source} }`,
+    `metadata: { name: metallb, namespace: kube-system }\nspec: { source: ${JSON.stringify(source)} }`,
   )
   return () => Promise.all([removeLabel(), removeApplication()])
 }
