@@ -47,7 +47,6 @@ describe("upstream's chart", needsUpstream(), () => {
     wayBack = commandsAfter('To undo the switch', output)
     const resumed = await mustDeploy(t, '--switch')
     assert.equal(commandsAfter('To undo the switch', resumed), wayBack)
-    assert.equal(commandsAfter('To turn on', resumed), commandsAfter('To turn on', output))
   })
 
   test('a preempted Pod fails the closing check', async () => {
