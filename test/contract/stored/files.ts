@@ -5,7 +5,7 @@
  *
  * - `objects.yaml`: the output of `kubectl get` for a pool and three Services. From 0.2.0 on, the controller ran with
  *   `--no-fail-back`. In `afd9adb` there is also a peer with its Secret.
- * - `bundle.tgz`: `metallbctl bundle --service default/web` of the same cluster.
+ * - `bundle.tgz`: `metallbctl bundle --service default/web` of a lab with the same Services.
  * - `values.yaml`: the values that Helm computed for an installation, which `--reuse-values` keeps for good.
  * - `job.yaml`: the Job's Secret, and the objects that the Job made of the value `addresses`.
  * - The other files have the objects of the one situation that they are named after.
