@@ -129,20 +129,26 @@ test('in a lasting partition the larger side keeps the clients, and equal sides 
   }
 })
 
-test('of two nodes, one that only sends does not have the last word', async () => {
-  for (const seed of [1, 2, 3]) {
-    const trial = await Trial.start(2, { services, seed })
-    trial.fault('one-way-loss', ['node1', 'client'], ['node2'])
-    await trial.world.run(16_000)
-    // node2 takes node1 for dead, and repeats twice in this time. node1 has the client back 50 ms later.
-    let awayMs = 0
-    trial.world.every(1, () => {
-      if (!usesOnly(trial, ['node1'])) awayMs++
-    })
-    await trial.world.run(10_000)
-    assert.ok(awayMs <= 2 * 55, `${awayMs} ms`)
-  }
-})
+/** With up to eight addresses, the answer may wait for room under the limit of ARP frames, which counts 1.1 s. */
+for (const [count, maxAwayMs] of [
+  [20, 2 * 55],
+  [12, 1100],
+] as const)
+  test(`of two nodes with ${count} addresses, one that only sends does not have the last word`, async () => {
+    const services = Array.from({ length: count }, (_, i) => servicePlan(i, i % 2 === 0 ? 'arp' : 'ndp'))
+    for (const seed of [1, 2, 3]) {
+      const trial = await Trial.start(2, { services, seed })
+      trial.fault('one-way-loss', ['node1', 'client'], ['node2'])
+      await trial.world.run(16_000)
+      // node2 takes node1 for dead, and repeats twice in this time. node1 has the client back 50 ms later.
+      let awayMs = 0
+      trial.world.every(1, () => {
+        if (!usesOnly(trial, ['node1'])) awayMs++
+      })
+      await trial.world.run(10_000)
+      assert.ok(awayMs <= maxAwayMs, `${awayMs} ms`)
+    }
+  })
 
 test('a speaker that wakes does not repeat the addresses that it has lost meanwhile', async () => {
   const trial = await Trial.start(4, { services })
