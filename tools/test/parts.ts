@@ -106,7 +106,7 @@ const TABLE: readonly Row[] = [
   ['cluster/versions', 'weekly', 15, 'cluster --cluster versions'],
   ['cluster/second-day', 'weekly', 14, 'cluster --cluster second-day'],
   ['cluster/switch-charts', 'weekly', 21, 'cluster --cluster switch-charts'],
-  ['cluster/switch-git', 'weekly', 9.5, 'cluster --cluster switch-git'],
+  ['cluster/switch-git', 'weekly', 11.8, 'cluster --cluster switch-git'],
   ['cluster/switch-manifests', 'weekly', 15, 'cluster --cluster switch-manifests'],
   ['cluster/upstream', 'weekly', 5.5, 'cluster --cluster upstream'],
   ['cluster/access', 'weekly', 1.2, 'cluster --cluster access'],
