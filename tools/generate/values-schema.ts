@@ -57,14 +57,18 @@ const SET_BY_CHART = new Set([
 
 const FLAG_TYPES = { string: 'string', int: 'integer', bool: 'boolean' }
 
-/** Takes `60s` and `60`, which YAML reads as a number. */
-const TEXT_OR_NUMBER = 'gratuitous-arp-interval'
+const WIDER_TYPES: Readonly<Record<string, readonly string[]>> = {
+  // It takes `60s` and `60`, which YAML reads as a number.
+  'gratuitous-arp-interval': ['string', 'integer'],
+  // The installer of 0.8.0 has stored this value, and only null removes a stored value in an upgrade.
+  'failure-detection-time': ['string', 'null'],
+}
 
 function flags(specs: FlagSpecs): Schema {
   const own = Object.entries(specs).filter(([name]) => !SET_BY_CHART.has(name))
   const properties = own.map(([name, { type, help }]) => [
     name,
-    { type: name === TEXT_OR_NUMBER ? ['string', 'integer'] : FLAG_TYPES[type], description: help },
+    { type: WIDER_TYPES[name] ?? FLAG_TYPES[type], description: help },
   ])
   return record(Object.fromEntries(properties), { additionalProperties: false })
 }

@@ -202,3 +202,10 @@ function find(objects: readonly Manifest[], kind: string, name: string): Manifes
   assert.ok(found, `${kind} ${name}`)
   return found
 }
+
+test('null removes a stored detection time, as the changelog says', { skip: helmMissing() }, async () => {
+  const renderedWith = async (time: string | null) =>
+    JSON.stringify(await render({ speaker: { flags: { 'failure-detection-time': time } } }))
+  assert.match(await renderedWith('4s'), /--failure-detection-time=4s/)
+  assert.doesNotMatch(await renderedWith(null), /--failure-detection-time/)
+})

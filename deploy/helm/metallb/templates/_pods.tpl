@@ -62,7 +62,9 @@ args:
   - --metrics-cert-dir=/etc/metrics
   {{- end }}
   {{- range $flag, $value := $values.flags }}
+  {{- if not (kindIs "invalid" $value) }}
   - {{ printf "--%s=%s" $flag (include "metallb.text" $value) | quote }}
+  {{- end }}
   {{- end }}
 {{- end }}
 
