@@ -83,7 +83,7 @@ async function ctrIn(cluster: Target, pod: string, command: readonly string[], s
       )
     })
   const explain = (error: Error) => {
-    if (!/^chroot: .*No such file/m.test(error.message)) throw error
+    if (!/chroot: .*No such file/.test(error.message)) throw error
     throw new Error('the node has no ctr that could import images: add --registry', { cause: error })
   }
   return (args, input) =>

@@ -199,9 +199,9 @@ test('each node gets the images of its architecture, through the named busybox a
   await importImages(host, { kubectl, downNodes: async () => [], namespace: 'metallb-system' }, nodes, settings)
   assert.deepEqual(imports, ['node1 amd64 /var/lib/rancher/k3s', 'node2 arm64 /data'])
 
-  const withoutCtr = async (args: readonly string[]) => {
+  const withoutCtr = async (args: readonly string[], options?: RunOptions) => {
     if (args[0] === 'exec') throw new Error("chroot: can't execute 'ctr': No such file or directory")
-    return kubectl(args)
+    return kubectl(args, options)
   }
   const cluster = { kubectl: withoutCtr, downNodes: async () => [], namespace: 'metallb-system' }
   await assert.rejects(importImages(host, cluster, nodes, settings), /has no ctr .* add --registry$/)
