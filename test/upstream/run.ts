@@ -48,7 +48,7 @@ function refuse(message: string): never {
 
 function skipAll(reason: string): never {
   const skipped = clusters.flatMap(({ name, events }) => events.map(event => ({ test: `${name}: ${event}`, reason })))
-  appendReport({ passed: 0, failed: 0, skipped })
+  appendReport({ passed: 0, failed: [], skipped })
   for (const line of notTested(skipped)) console.log(line)
   process.exit(0)
 }
@@ -91,8 +91,9 @@ function report(results: readonly EventResult[]): void {
   for (const cluster of clusters) console.log(`\n${sectionOf(cluster, results, version)}\n`)
   for (const line of tolerated) console.log(`worse, but tolerated: ${line}`)
   for (const failure of failures) console.error(`failed: ${failure}`)
-  const failed = results.filter(result => failuresOf(result).length > 0).length
-  appendReport({ passed: results.length - failed, failed, skipped: [] })
-  console.log(`upstream: ${results.length - failed} passed, ${failed} failed; results and logs are in ${OUTPUT}`)
-  process.exitCode = failed > 0 ? 1 : 0
+  const failed = results.flatMap(result => failuresOf(result).slice(0, 1))
+  const passed = results.length - failed.length
+  appendReport({ passed, failed, skipped: [] })
+  console.log(`upstream: ${passed} passed, ${failed.length} failed; results and logs are in ${OUTPUT}`)
+  process.exitCode = failed.length > 0 ? 1 : 0
 }

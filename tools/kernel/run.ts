@@ -65,7 +65,7 @@ async function testInGuest(files: readonly string[]): Promise<boolean> {
   await bundle(files)
   const codes = await runInGuest(files.map(commandOf), DIR).catch((error: Error) => stop(error.message))
 
-  const counts = { passed: 0, failed: 0, skipped: [] }
+  const counts = { passed: 0, failed: [] as string[], skipped: [] }
   for (const [i, file] of files.entries()) {
     const report = outputOf(file, '.tap')
     const { passed, failures } = parseResult(
@@ -73,13 +73,13 @@ async function testInGuest(files: readonly string[]): Promise<boolean> {
       KERNEL_TESTS[file]!,
     )
     const problems = failures.length === 0 && codes[i] !== 0 ? [`ended with the code ${codes[i]}`] : failures
-    for (const problem of problems) console.error(`${file}: ${problem}`)
     counts.passed += passed
-    counts.failed += problems.length
+    counts.failed.push(...problems.map(problem => `${file}: ${problem}`))
   }
+  for (const failure of counts.failed) console.error(failure)
   appendReport(counts)
   console.log(`kernel: ${countsOf(counts)}`)
-  return counts.failed === 0
+  return counts.failed.length === 0
 }
 
 /** These run on this machine, and boot their own guests. */

@@ -10,7 +10,8 @@ export interface Skipped {
 
 export interface TestReport {
   readonly passed: number
-  readonly failed: number
+  /** For each failed test, its name and the start of its reason. */
+  readonly failed: readonly string[]
   readonly skipped: readonly Skipped[]
 }
 
@@ -26,13 +27,13 @@ export function readReports(file: string): TestReport[] {
 export function sumOf(reports: readonly TestReport[]): TestReport {
   return {
     passed: reports.reduce((sum, { passed }) => sum + passed, 0),
-    failed: reports.reduce((sum, { failed }) => sum + failed, 0),
+    failed: reports.flatMap(({ failed }) => failed),
     skipped: reports.flatMap(({ skipped }) => skipped),
   }
 }
 
 export function countsOf({ passed, failed, skipped }: TestReport): string {
-  return `${passed} passed, ${failed} failed, ${skipped.length} skipped`
+  return `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`
 }
 
 /** Each reason once, with its tests below. */

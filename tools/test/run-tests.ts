@@ -34,6 +34,9 @@ const SLOW_FILE_MS = 5000
 /** So much of its last output is shown for a process that fails outside its tests. */
 const OUTPUT_CHARACTERS = 4000
 
+/** So much of a failure is shown when it happens, and in the summary of all parts. */
+const REASON_CHARACTERS = 1000
+
 /** A feature of the kernel, or data that is no part of every clone. */
 const NOT_INSTALLABLE = /(kernel|clone) lacks/
 
@@ -94,7 +97,7 @@ async function runFiles(files: readonly string[], concurrency: number): Promise<
     const { failureType, cause, exitCode, signal } = details.error as TestError
     if (details.type === 'suite' && failureType === 'subtestsFailed') return
     const error = cause instanceof Error ? cause : details.error
-    console.error(`failed: ${test}: ${error.message.slice(0, 1000)}`)
+    console.error(`failed: ${test}: ${error.message.slice(0, REASON_CHARACTERS)}`)
     const ending = signal ?? (exitCode && `exit code ${exitCode}`)
     const reason = ending ? `the process ended with ${ending}\n${outputOf(file)}` : error.stack
     failures.push(`${file}:${line} ${test}\n${reason ?? error.message}`)
@@ -121,7 +124,7 @@ if (hasOptions) {
   for (const file of alone) await runFiles([file], 1)
 }
 for (const failure of failures) console.error(`\n✖ ${failure}`)
-const report = { passed, failed: failures.length, skipped }
+const report = { passed, failed: failures.map(failure => failure.slice(0, REASON_CHARACTERS)), skipped }
 appendReport(report)
 for (const line of notTested(skipped)) console.log(line)
 const forbidden = process.env.CI === 'true' ? skipped.filter(({ reason }) => !NOT_INSTALLABLE.test(reason)) : []

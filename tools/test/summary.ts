@@ -24,6 +24,8 @@ export function summaryOf(parts: readonly Part[], results: Results): string {
   return [
     ...aligned(parts.map(part => [part.name, ...cellsOf(part, results)])),
     ...notTested(tests.skipped),
+    // A CI system may keep only the end of a long log.
+    ...tests.failed.map(failure => `Failed: ${failure}`),
     `${passed} of ${parts.length} parts have passed, in ${minutesOf(seconds)}.${advice}`,
     `Tests: ${countsOf(tests)}`,
   ].join('\n')

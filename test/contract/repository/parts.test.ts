@@ -84,6 +84,11 @@ test('missing data fails no part, and the summary says how to supply it', async 
   assert.match(output, /Not tested: this clone lacks a file: fetch it\n {2}- the switch\n.*\nTests: .*1 skipped/)
 })
 
+test('the summary names a failed test and its reason', async () => {
+  const { output } = await run([testing(`test('the switch', () => { throw new Error('no address') })`)])
+  assert.match(output, /^Failed: .*one\.test\.mjs:1 the switch\nError: no address/m)
+})
+
 test('a suite that cannot be loaded fails the part', async () => {
   assert.equal((await run([testing(`test('fine'); describe('broken', () => import('./missing.js'))`)])).code, 1)
 })
