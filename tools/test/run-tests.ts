@@ -73,7 +73,7 @@ async function runFiles(files: readonly string[], concurrency: number): Promise<
     files,
     concurrency,
     timeout: FILE_TIMEOUT_MS,
-    execArgv: EXEC_ARGV,
+    execArgv: [...EXEC_ARGV, '--import', import.meta.resolve('./property-seed.ts')],
     forceExit: name === 'cluster',
     testNamePatterns: options['test-name-pattern'],
     watch: options.watch,

@@ -89,6 +89,13 @@ test('the summary names a failed test and its reason', async () => {
   assert.match(output, /^Failed: .*one\.test\.mjs:1 the switch\nError: no address/m)
 })
 
+test('a property gets the same inputs in each run', async () => {
+  const fastCheck = `import fc from '${import.meta.resolve('fast-check')}'`
+  const printing = testing(`${fastCheck}; test('inputs', () => { throw new Error(fc.sample(fc.uuid(), 1)) })`)
+  const input = async () => /Error: (\S+)/.exec((await run([printing])).output)![1]
+  assert.equal(await input(), await input())
+})
+
 test('a suite that cannot be loaded fails the part', async () => {
   assert.equal((await run([testing(`test('fine'); describe('broken', () => import('./missing.js'))`)])).code, 1)
 })

@@ -9,7 +9,7 @@ import { FORMER_IPS_ANNOTATION } from '../../../core/kubernetes/service.ts'
 import { recordOf } from '../../../core/kubernetes/service-records.ts'
 import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup, V6 } from '../../../testing/controller/service-setup.ts'
 
-const FUZZ = { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 50) }
+const FUZZ = { numRuns: Number(process.env.FUZZ_RUNS ?? 50) }
 
 const SERVICES: Readonly<Record<string, ServiceFields>> = {
   a: {},

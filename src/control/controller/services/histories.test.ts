@@ -158,5 +158,5 @@ test('a Service has its first address after any history, unless a stated rule to
       await history.finish()
     },
   )
-  await fc.assert(property, { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 50) })
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 50) })
 })

@@ -78,7 +78,7 @@ test('in any order, with pauses, restarts and a Service that waits, all end on t
       assert.deepEqual(violations, [])
     },
   )
-  await fc.assert(property, { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 50) })
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 50) })
 })
 
 test('after a restart, a Service leaves the address before another rejoins it', async () => {

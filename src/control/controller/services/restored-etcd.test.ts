@@ -82,7 +82,7 @@ test('all Services have the addresses of the snapshot, in whichever order watche
       setup.expectAddresses({ 'other/pending': expected[names[0]!]! })
     },
   )
-  await fc.assert(property, { seed: Number(process.env.FUZZ_SEED ?? 1), numRuns: Number(process.env.FUZZ_RUNS ?? 100) })
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 100) })
 })
 
 test('no Service gets an address that the outdated pools refuse to the Service that shows it', async () => {
