@@ -276,6 +276,7 @@ class History {
   }
 
   restart(): void {
+    fc.pre(!this.#sharesByUpstreamsRule())
     this.allocator = new Allocator({})
     this.allocator.setPools(this.simple.pools)
     this.simple.held.clear()
@@ -289,6 +290,17 @@ class History {
       if (held) this.simple.hold(service, held)
     }
     this.runAll([...this.services.values()])
+  }
+
+  /**
+   * A start lets `Local` Services of different namespaces keep an address that both show, as upstream does. The simple
+   * allocator lacks that rule, and only a failed write leads there.
+   */
+  #sharesByUpstreamsRule(): boolean {
+    const local = [...this.services.values()].filter(({ localTrafficPolicy }) => localTrafficPolicy)
+    const showsAddressOf = (a: Service, b: Service) =>
+      a.ingress.some(({ text }) => b.ingress.some(other => other.text === text))
+    return local.some(a => local.some(b => a.namespace !== b.namespace && showsAddressOf(a, b)))
   }
 
   /** Checks that must hold after each step. */
