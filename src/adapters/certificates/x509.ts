@@ -1,7 +1,6 @@
 /**
  * Implements the port Certificates. node:crypto reads certificates, and @peculiar/x509 creates them. That library needs
- * 22 MB, so it is loaded only when a certificate is created, about once a year
- * (docs/decisions/self-signed-certificate.md).
+ * 22 MB, so it is loaded only when a certificate is created, about once a year.
  */
 import {
   createPrivateKey,

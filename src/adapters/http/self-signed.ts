@@ -1,7 +1,6 @@
 /**
  * Creates a self-signed certificate in memory: RFC 5280 section 4.1 in DER (X.690), ECDSA P-256 with SHA-256
- * (RFC 5758). Implemented here because every speaker needs one, and a library needs much memory
- * (docs/decisions/self-signed-certificate.md).
+ * (RFC 5758). Implemented here because every speaker needs one, and a library needs much memory.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto'
 import { addressBytes, parseAddress } from '../../core/ip/index.ts'
