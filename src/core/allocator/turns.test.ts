@@ -63,6 +63,13 @@ test('the order survives a restart', () => {
   assert.deepEqual(allocate(allocator, { ...a, ports: b.ports }), ['10.0.0.2'])
 })
 
+test('after a start, Local Services of two namespaces keep an address that upstream let them share', () => {
+  const local = { ...SHOWN, localTrafficPolicy: true, selector: { app: 'web' } }
+  const foreign = sharer('b', { ...local, namespace: 'other', key: 'other/b' })
+  const allocator = allocatorOf([POOL], [sharer('a', local), foreign])
+  assert.deepEqual(allocate(allocator, foreign), ['10.0.0.1'])
+})
+
 test('after a start, Services get their addresses back in the order in which they last joined one', () => {
   const inOrder = [
     service('d'),
