@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { BGPPeerResource, BGPPeerV1Beta1Resource } from './bgp-peer.ts'
 import { toV1Beta1, toV1Beta2 } from './bgp-peer-conversion.ts'
 
@@ -91,8 +91,8 @@ const v1beta1 = fc.record(
   { requiredKeys: ['myASN', 'peerASN', 'peerAddress'], noNullPrototype: true },
 )
 
-test('v1beta1 is the same after the conversion to v1beta2 and back, also as JSON', () => {
-  fc.assert(
+test('v1beta1 is the same after the conversion to v1beta2 and back, also as JSON', async () => {
+  await fc.assert(
     fc.property(v1beta1, spec => {
       const there = toV1Beta2({ metadata, spec })
       assert.deepEqual(toV1Beta1(JSON.parse(JSON.stringify(there))).spec, spec)

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { groupObjects, parseConfig } from '../../src/api/index.ts'
 import { anywhere, property } from './config.ts'
 
-test('parseConfig never throws on objects with arbitrary parts', () => {
-  fc.assert(property, { numRuns: 1500 })
+test('parseConfig never throws on objects with arbitrary parts', async () => {
+  await fc.assert(property, { numRuns: 1500 })
 })
 
-test('parseConfig never throws on arbitrary JSON in any list', () => {
-  fc.assert(anywhere, { numRuns: 500 })
+test('parseConfig never throws on arbitrary JSON in any list', async () => {
+  await fc.assert(anywhere, { numRuns: 500 })
 })
 
 test('a label named __proto__ is refused as an invalid key', () => {

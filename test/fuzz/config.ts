@@ -1,6 +1,6 @@
 // Fuzz test: arbitrary JSON, and valid objects with arbitrary parts, for `parseConfig`.
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type ConfigSnapshot, groupObjects, parseConfig } from '../../src/api/index.ts'
 import { formatProblem } from '../../src/core/config/index.ts'
 
@@ -116,6 +116,10 @@ export const anywhere = fc.property(fc.array(tree, { maxLength: 4 }), options, (
 if (import.meta.main) {
   const seconds = Number(process.argv[2] ?? 60)
   for (const run of [property, anywhere])
-    fc.assert(run, { numRuns: Number.MAX_SAFE_INTEGER, interruptAfterTimeLimit: seconds * 500, verbose: true })
+    await fc.assert(run, {
+      numRuns: Number.MAX_SAFE_INTEGER,
+      plugins: [fc.interruptAfterTimeLimit(seconds * 500)],
+      verbose: true,
+    })
   console.log(`config: no failure in ${seconds} seconds`)
 }

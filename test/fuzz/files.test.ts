@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseObjects } from '../../src/inspect/files/index.ts'
 import { UnreadableFile } from '../../src/ports/index.ts'
 import { property } from './files.ts'
 
-test('arbitrary text is parsed or fails with UnreadableFile', () => {
-  fc.assert(property, { numRuns: 3000 })
+test('arbitrary text is parsed or fails with UnreadableFile', async () => {
+  await fc.assert(property, { numRuns: 3000 })
 })
 
 const bombs: [string, string][] = [

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { stripVTControlCharacters } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { verdictJson, verdictText } from '../../src/apps/cli/validate/print.ts'
 import { parseObjects } from '../../src/inspect/files/index.ts'
 import { check } from '../../src/inspect/validate/index.ts'
@@ -78,6 +78,10 @@ export const property = fc.property(text, given => {
 
 if (import.meta.main) {
   const seconds = Number(process.argv[2] ?? 60)
-  fc.assert(property, { numRuns: Number.MAX_SAFE_INTEGER, interruptAfterTimeLimit: seconds * 1000, verbose: true })
+  await fc.assert(property, {
+    numRuns: Number.MAX_SAFE_INTEGER,
+    plugins: [fc.interruptAfterTimeLimit(seconds * 1000)],
+    verbose: true,
+  })
   console.log(`files: no failure in ${seconds} seconds`)
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { handlers, property } from './webhooks.ts'
 
 test('webhooks never throw on arbitrary JSON, and always return a valid response', async () => {

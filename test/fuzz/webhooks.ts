@@ -1,6 +1,6 @@
 // Fuzz test: arbitrary JSON, and reviews with arbitrary parts, for every webhook handler.
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { ENDPOINTS, webhookHandlers } from '../../src/control/controller/webhooks/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/kubernetes/fake-kube.ts'
@@ -79,7 +79,7 @@ const body = fc.oneof(
 )
 
 /** Fails if a handler throws, or returns neither a review nor an HTTP error. */
-export const property = fc.asyncProperty(fc.constantFrom(...Object.keys(handlers)), body, async (path, given) => {
+export const property = fc.property(fc.constantFrom(...Object.keys(handlers)), body, async (path, given) => {
   const { status, body } = await handlers[path]!(given)
   if (typeof body === 'string') return assert.ok(status === 400 && body !== '')
   const { uid, allowed, status: outcome, result } = body.response as Record<string, { code?: number; status?: string }>
@@ -94,7 +94,7 @@ if (import.meta.main) {
   const seconds = Number(process.argv[2] ?? 60)
   await fc.assert(property, {
     numRuns: Number.MAX_SAFE_INTEGER,
-    interruptAfterTimeLimit: seconds * 1000,
+    plugins: [fc.interruptAfterTimeLimit(seconds * 1000)],
     verbose: true,
   })
   console.log(`webhooks: no failure in ${seconds} seconds`)

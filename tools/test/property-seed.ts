@@ -2,6 +2,6 @@
  * Gives properties the same inputs in each run, so that a commit does not pass or fail by chance. FUZZ_SEED chooses
  * other inputs. The runner loads this before each test file.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 1) })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { leases } from '../../api/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { FakeKube } from '../../testing/kubernetes/fake-kube.ts'
@@ -222,7 +222,7 @@ test('a process stops leading at once when another one has the lease', async () 
 test('there are never two leaders, whatever fails', async () => {
   const step = fc.record({ ms: fc.integer({ min: 100, max: 6_000 }), down: fc.boolean(), jump: fc.integer() })
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 20 }), async steps => {
+    fc.property(fc.array(step, { maxLength: 20 }), async steps => {
       const { api, candidate, clock } = cluster()
       const all = ['a', 'b', 'c'].map(identity => candidate(identity))
       for (const { election } of all) election.start()

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LineSplitter } from './lines.ts'
 
-test('lines are the same however the bytes are split', () => {
+test('lines are the same however the bytes are split', async () => {
   const texts = fc.array(fc.string({ unit: 'binary', maxLength: 20 }).map(text => text.replaceAll('\n', '')))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.array(fc.nat(50)), (lines, cuts) => {
       const bytes = Buffer.from(lines.map(line => `${line}\n`).join(''))
       const splitter = new LineSplitter(1_000)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatJson, parseJson } from './json.ts'
 
 const numbers: [string, unknown][] = [
@@ -29,17 +29,17 @@ test('digits inside a string are not changed', () => {
   assert.deepEqual(parseJson('{"a":"x: 12345678901234567890"}'), { a: 'x: 12345678901234567890' })
 })
 
-test('any integer is the same after reading and writing', () => {
+test('any integer is the same after reading and writing', async () => {
   const integers = fc.bigInt({ min: -(2n ** 80n), max: 2n ** 80n })
-  fc.assert(
+  await fc.assert(
     fc.property(integers, value => {
       assert.equal(formatJson(parseJson(`{"a":[${value}]}`)), `{"a":[${value}]}`)
     }),
   )
 })
 
-test('any other JSON beside a long number is read and written as usual', () => {
-  fc.assert(
+test('any other JSON beside a long number is read and written as usual', async () => {
+  await fc.assert(
     fc.property(fc.json(), fc.string({ unit: fc.constantFrom('"', '\\', ',12345678901234567890') }), (json, string) => {
       const text = `[${json},${JSON.stringify(string)},9007199254740993]`
       assert.equal(formatJson(parseJson(text)), text)

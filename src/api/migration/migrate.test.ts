@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { migrate } from './index.ts'
 import { objectName } from './names.ts'
 
@@ -128,16 +128,16 @@ const names: [string, string | undefined][] = [
 ]
 for (const [from, to] of names) test(`name ${from.slice(0, 10)}`, () => assert.equal(objectName(from), to))
 
-test('the API server accepts every converted name', () => {
+test('the API server accepts every converted name', async () => {
   const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
   const name = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string({ unit: fc.constantFrom('a', 'Z', '1', '-', '.', '/', '_') }),
   )
-  fc.assert(fc.property(name, from => assert.match(objectName(from) ?? 'none', subdomain)))
+  await fc.assert(fc.property(name, from => assert.match(objectName(from) ?? 'none', subdomain)))
 })
 
-test('it never throws, whatever the JSON is', () => {
+test('it never throws, whatever the JSON is', async () => {
   const field = fc.constantFrom('peers', 'address-pools', 'name', 'protocol', 'addresses', 'hold-time', '__proto__')
   const { tree } = fc.letrec<{ tree: unknown }>(tie => ({
     tree: fc.oneof(
@@ -147,7 +147,7 @@ test('it never throws, whatever the JSON is', () => {
       fc.dictionary(field, tie('tree'), { maxKeys: 4 }),
     ),
   }))
-  fc.assert(
+  await fc.assert(
     fc.property(tree, old => assert.ok(migrate(old, 'ns'))),
     { numRuns: 500 },
   )

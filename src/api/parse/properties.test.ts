@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sameConfig } from '../../core/config/index.ts'
 import { type ConfigSnapshot, parseConfig } from './index.ts'
 
@@ -92,9 +92,9 @@ function permuted(snapshot: ConfigSnapshot): ConfigSnapshot {
   )
 }
 
-test('the result does not depend on the order of lists and fields, and survives a round trip through JSON', () => {
+test('the result does not depend on the order of lists and fields, and survives a round trip through JSON', async () => {
   const seen = { accepted: 0, refused: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(snapshots, snapshot => {
       const plain = parseConfig(snapshot as ConfigSnapshot, options)
       for (const variant of [permuted(snapshot as ConfigSnapshot), JSON.parse(JSON.stringify(snapshot))]) {
@@ -109,8 +109,8 @@ test('the result does not depend on the order of lists and fields, and survives 
   assert.ok(seen.accepted > 0 && seen.refused > 0, JSON.stringify(seen))
 })
 
-test('in a valid configuration, ranges are disjoint and advertisements name existing pools', () => {
-  fc.assert(
+test('in a valid configuration, ranges are disjoint and advertisements name existing pools', async () => {
+  await fc.assert(
     fc.property(snapshots, snapshot => {
       const parsed = parseConfig(snapshot as ConfigSnapshot)
       if ('problems' in parsed) return

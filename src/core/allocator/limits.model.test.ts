@@ -1,7 +1,7 @@
 /** Checks the rules of reservations, quarantine and quotas in random histories, from outside of the allocator. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool, Reservation } from '../config/index.ts'
 import { formatAddress, parseAddress } from '../ip/index.ts'
@@ -187,7 +187,7 @@ const steps = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('quiet' as const) }) },
 )
 
-test('random histories respect reservations, quarantine and quotas, and no Service waits for a free address', () => {
+test('random histories respect reservations, quarantine and quotas, and no Service waits for a free address', async () => {
   const property = fc.property(fc.array(steps, { maxLength: 60, size: 'max' }), history => {
     const model = new History()
     model.setPools(SETS[0]!)
@@ -200,5 +200,5 @@ test('random histories respect reservations, quarantine and quotas, and no Servi
       else model.checkQuiet()
     }
   })
-  fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 300) })
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 300) })
 })

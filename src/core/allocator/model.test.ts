@@ -1,7 +1,7 @@
 /** Compares random histories with a simple allocator that scans every pool for each decision. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { pin, poolOf } from '../../testing/controller/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import { type Address, type Family, formatAddress, parseAddress } from '../ip/index.ts'
@@ -408,7 +408,7 @@ const steps = fc.oneof(
   { weight: 8, arbitrary: fc.record({ do: fc.constant('quiet' as const) }) },
 )
 
-test('random histories have the same result as with a simple allocator', () => {
+test('random histories have the same result as with a simple allocator', async () => {
   const property = fc.property(
     fc.nat(POOL_SETS.length - 1),
     fc.array(steps, { maxLength: 60, size: 'max' }),
@@ -426,5 +426,5 @@ test('random histories have the same result as with a simple allocator', () => {
       }
     },
   )
-  fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 300) })
+  await fc.assert(property, { numRuns: Number(process.env.FUZZ_RUNS ?? 300) })
 })

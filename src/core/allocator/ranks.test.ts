@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FreeRanks } from './ranks.ts'
 
-test('the lowest free rank is the one that a scan from the start finds', () => {
+test('the lowest free rank is the one that a scan from the start finds', async () => {
   const step = fc.record({ take: fc.boolean(), rank: fc.option(fc.nat(15), { nil: undefined }) })
   const property = fc.property(fc.array(step, { size: 'large' }), steps => {
     const taken = new Set<bigint>([3n])
@@ -17,7 +17,7 @@ test('the lowest free rank is the one that a scan from the start finds', () => {
       else if (taken.delete(target)) ranks.release(target)
     }
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 test('2^64 ranks need no memory', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseAddress } from '../ip/index.ts'
 import { type Holding, Space } from './space.ts'
 
@@ -29,8 +29,8 @@ const step = fc.record({
   isQuarantined: fc.boolean(),
 })
 
-test('the number of reserved and quarantined addresses is that of a scan over all addresses', () => {
-  fc.assert(
+test('the number of reserved and quarantined addresses is that of a scan over all addresses', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 100, maxLength: 200 }), steps => {
       const space = new Space('ipv4', [range(0, SIZE - 1)], false, RESERVED)
       for (const [time, { rank: place, key, isQuarantined }] of steps.entries()) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { aClusterState, anEndpoint, aService, NODES, type Scenario } from '../../testing/speaker/cluster-state.ts'
 import { formatAddress } from '../ip/index.ts'
 import type { Service } from '../kubernetes/service.ts'
@@ -57,7 +57,7 @@ test('a dual-stack and a single-stack Service on one IPv6 address have one owner
   for (const service of [dual, single]) assert.equal(ownerOf(service, { endpoints }, [dual, single]), 'node-a')
 })
 
-test('no address ever has two owners, however addresses are shared', () => {
+test('no address ever has two owners, however addresses are shared', async () => {
   const ips = ['192.168.1.240', '192.168.1.241', '10.0.0.5', '2001:db8::f']
   const services = fc.array(
     fc.record({
@@ -81,5 +81,5 @@ test('no address ever has two owners, however addresses are shared', () => {
     }
     for (const [address, owners] of ownersOf) assert.ok(owners.size <= 1, `${address}: ${[...owners]}`)
   })
-  fc.assert(property, { numRuns: 300 })
+  await fc.assert(property, { numRuns: 300 })
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Community, compareCommunities, formatCommunity, parseCommunity } from './community.ts'
 
 const community = (text: string): Community => {
@@ -43,9 +43,9 @@ test('a standard community compares as a large one (A << 16) + B : 0 : 0', () =>
   ])
 })
 
-test('a printed standard community is parsed to the same value', () => {
+test('a printed standard community is parsed to the same value', async () => {
   const part = fc.integer({ min: 0, max: 65535 })
-  fc.assert(
+  await fc.assert(
     fc.property(part, part, (a, b) => {
       assert.deepEqual(community(formatCommunity({ kind: 'standard', parts: [a, b] })).parts, [a, b])
     }),

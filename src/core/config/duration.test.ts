@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatDuration, parseDuration } from './duration.ts'
 
 const cases: [text: string, nanoseconds: bigint, printed: string][] = [
@@ -25,8 +25,8 @@ for (const [text, nanoseconds, printed] of cases)
 for (const text of ['', 'soon', '5', '5 s', 's', '.s', '1d', '--1s', '1s-1s', '9999999999999h', '٣s'])
   test(`not a duration: "${text}"`, () => assert.equal(parseDuration(text), undefined))
 
-test('a printed duration is parsed to the same value', () => {
-  fc.assert(
+test('a printed duration is parsed to the same value', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n) + 1n, max: 2n ** 63n - 1n }), duration => {
       assert.equal(parseDuration(formatDuration(duration)), duration)
     }),

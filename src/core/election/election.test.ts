@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { parseAddress } from '../ip/index.ts'
 import { betterCandidates, electionOrder, type Hash } from './index.ts'
@@ -89,8 +89,8 @@ test('digests are compared as unsigned bytes, from the left', () => {
 
 const someNodes = fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 2, maxLength: 12 })
 
-test('when a node leaves, only its own addresses move', () => {
-  fc.assert(
+test('when a node leaves, only its own addresses move', async () => {
+  await fc.assert(
     fc.property(someNodes, fc.nat(), (nodes, pick) => {
       const stays = (node: string) => node !== nodes[pick % nodes.length]
       assert.deepEqual(order(nodes.filter(stays), '192.168.1.240'), order(nodes, '192.168.1.240').filter(stays))
@@ -98,8 +98,8 @@ test('when a node leaves, only its own addresses move', () => {
   )
 })
 
-test('the better candidates show who is first and who is second', () => {
-  fc.assert(
+test('the better candidates show who is first and who is second', async () => {
+  await fc.assert(
     fc.property(someNodes, fc.array(fc.integer({ min: 1, max: 3 })), (nodes, numbers) => {
       const scores = new Map(numbers.map((score, index) => [nodes[index] ?? '', score]))
       const election = { candidates: new Set(nodes), address: parseAddress('10.0.0.5')!, scores }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { type Placeable, placeBalanced, placementLimits } from './placement.ts'
 
@@ -29,8 +29,8 @@ const items = fc
     ),
   )
 
-test('every address with candidates has one of them, and no node has more than its share plus one', () => {
-  fc.assert(
+test('every address with candidates has one of them, and no node has more than its share plus one', async () => {
+  await fc.assert(
     fc.property(items, given => {
       const owners = placeBalanced(given, sha256)
       for (const { key, candidates } of given) {
@@ -49,9 +49,9 @@ test('every address with candidates has one of them, and no node has more than i
   )
 })
 
-test('neither the order of addresses nor that of candidates matters', () => {
-  fc.assert(
-    fc.property(items, fc.infiniteStream(fc.nat()), (given, noise) => {
+test('neither the order of addresses nor that of candidates matters', async () => {
+  await fc.assert(
+    fc.property(items, fc.iterator(fc.nat()), (given, noise) => {
       const shuffled = given
         .map(({ key, candidates }) => ({ key, candidates: [...candidates].reverse(), at: noise.next().value! }))
         .sort((a, b) => a.at - b.at)

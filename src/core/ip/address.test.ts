@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   addressBytes,
   addressFromBytes,
@@ -56,12 +56,12 @@ const refused = [
 ]
 for (const text of refused) test(`'${text}' is not an address`, () => assert.equal(parseAddress(text), undefined))
 
-test('every address is the same after conversion to text or bytes and back', () => {
+test('every address is the same after conversion to text or bytes and back', async () => {
   const addresses = fc.oneof(
     fc.bigInt({ min: 0n, max: 2n ** 32n - 1n }).map(value => ({ family: 'ipv4' as const, value })),
     fc.bigInt({ min: 2n ** 48n, max: 2n ** 128n - 1n }).map(value => ({ family: 'ipv6' as const, value })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, address => {
       assert.deepEqual(parseAddress(formatAddress(address)), address)
       assert.deepEqual(addressFromBytes(addressBytes(address)), address)

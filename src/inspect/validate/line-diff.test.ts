@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { lineDiff } from './line-diff.ts'
 
 test('changes have three lines of context, and `@@` between them', () => {
@@ -26,9 +26,9 @@ test('changes have three lines of context, and `@@` between them', () => {
   assert.deepEqual(lineDiff('a\nb', 'a\nb'), [])
 })
 
-test('a diff contains both the old and the new text', () => {
+test('a diff contains both the old and the new text', async () => {
   const text = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 3 })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const diff = lineDiff(before.join('\n'), after.join('\n'))
       const without = (sign: string) => diff.filter(line => line[0] !== sign).map(line => line.slice(1))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BROADCAST, type Mac, macFromBytes, parseAddress } from '../../core/ip/index.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { type ArpPacket, decodeArp, encodeArp, REPLY, REQUEST } from './index.ts'
@@ -72,7 +72,7 @@ for (const [what, place, value, offset] of refusals)
   test(`${what} is refused`, () =>
     assert.throws(() => decodeArp(request.with(place, value)), { code: 'MALFORMED', offset }))
 
-test('every packet survives both ways', () => {
+test('every packet survives both ways', async () => {
   const macs = fc.uint8Array({ minLength: 6, maxLength: 6 }).map(bytes => macFromBytes(bytes))
   const ips = fc.bigInt({ min: 0n, max: 2n ** 32n - 1n }).map(value => ({ family: 'ipv4' as const, value }))
   const operation = fc.integer({ min: 0, max: 0xffff })
@@ -80,5 +80,5 @@ test('every packet survives both ways', () => {
     { operation, senderMac: macs, senderIp: ips, targetMac: macs, targetIp: ips },
     { noNullPrototype: true },
   )
-  fc.assert(fc.property(packets, packet => assert.deepEqual(decodeArp(encodeArp(packet)), packet)))
+  await fc.assert(fc.property(packets, packet => assert.deepEqual(decodeArp(encodeArp(packet)), packet)))
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BROADCAST, type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
@@ -132,7 +132,7 @@ function plainAnswer(bytes: Uint8Array): Uint8Array | DropReason {
   }
 }
 
-test('the fast path has the same results as the codecs', () => {
+test('the fast path has the same results as the codecs', async () => {
   const pick = <T>(...values: T[]) => fc.constantFrom(...values)
   const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
   const near = fc.record({
@@ -149,7 +149,7 @@ test('the fast path has the same results as the codecs', () => {
   })
   const frames = near.map(parts => Uint8Array.from(Object.values(parts).flatMap(part => [...part])))
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof({ weight: 9, arbitrary: frames }, { weight: 1, arbitrary: fc.uint8Array() }), frame => {
       const plain = plainAnswer(frame)
       seen.add(typeof plain === 'string' ? plain : `answer to ${macFromBytes(plain, 6)}`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { hex } from '../../testing/network/hex.ts'
 import { type ControlPacket, decodeControl, decodeEcho, encodeControl, encodeEcho } from './index.ts'
 
@@ -123,8 +123,8 @@ const anyPacket = fc.record(
   },
   { noNullPrototype: true },
 )
-test('every packet is decoded as it was encoded', () => {
-  fc.assert(fc.property(anyPacket, packet => assert.deepEqual(decodeControl(encodeControl(packet)), packet)))
+test('every packet is decoded as it was encoded', async () => {
+  await fc.assert(fc.property(anyPacket, packet => assert.deepEqual(decodeControl(encodeControl(packet)), packet)))
 })
 
 test('echo packets are encoded and decoded; short and foreign ones are refused', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Reader, Writer } from './index.ts'
 
 const WIDTHS = { u8: 1, u16: 2, u32: 4 } as const
@@ -13,8 +13,8 @@ const fields = fc.array(
   ),
 )
 
-test('what was written is read back, field by field, and no byte is left', () => {
-  fc.assert(
+test('what was written is read back, field by field, and no byte is left', async () => {
+  await fc.assert(
     fc.property(fields, written => {
       const writer = new Writer(1)
       for (const { width, value } of written) writer[width](value)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Mac } from '../../core/ip/index.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { decodeFrame, ETHERTYPE_ARP, encodeFrame, MINIMUM_FRAME, payloadOffset } from './index.ts'
@@ -38,9 +38,9 @@ test('a short payload is padded to the minimum frame, a long one is kept', () =>
   assert.equal(encodeFrame({ destination, source, etherType: ETHERTYPE_ARP, payload: new Uint8Array(100) }).length, 114)
 })
 
-test('an untagged frame survives both ways', () => {
+test('an untagged frame survives both ways', async () => {
   const etherTypes = fc.integer({ min: 0, max: 0xffff }).filter(type => type !== 0x8100 && type !== 0x88a8)
-  fc.assert(
+  await fc.assert(
     fc.property(etherTypes, fc.uint8Array({ minLength: 46 }), (etherType, payload) => {
       const frame = { destination, source, etherType, payload }
       assert.deepEqual(decodeFrame(encodeFrame(frame)), frame)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { hmacSha256 } from '../../adapters/system/hmac.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { decodeHeartbeat, encodeHeartbeat, type Heartbeat, HeartbeatError } from './index.ts'
@@ -93,7 +93,7 @@ const REFUSED: [name: string, code: string, bytes: Uint8Array][] = [
 ]
 for (const [name, code, given] of REFUSED) test(`${name}: ${code}`, () => refuses(code, given))
 
-test('any heartbeat is the same after encoding and decoding', () => {
+test('any heartbeat is the same after encoding and decoding', async () => {
   const names = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/)
   const boots = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n })
   const flag = fc.boolean()
@@ -112,7 +112,7 @@ test('any heartbeat is the same after encoding and decoding', () => {
     },
     { noNullPrototype: true },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(heartbeats, flag, (heartbeat, sealed) => {
       const hmac = sealed ? key : undefined
       const keys = hmac === undefined ? [] : [other, hmac]
@@ -141,8 +141,8 @@ test('interfaces take precedence over missing nodes, and a packet stays below an
   assert.deepEqual(decodeHeartbeat(bytes, key).interfaces, interfaces)
 })
 
-test('random bytes are refused with a code', () => {
-  fc.assert(
+test('random bytes are refused with a code', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 400 }), fc.boolean(), (noise, headed) => {
       if (headed) noise.set(bytes.subarray(0, Math.min(noise.length, 8)))
       try {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Mac, macFromBytes, parseAddress } from '../../core/ip/index.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { decodeNdp, decodePacket, encodePacket, type NdpMessage, type NdpPacket } from './index.ts'
@@ -101,7 +101,7 @@ test('options of other kinds are skipped, and lengths we do not know are not add
   assert.deepEqual(decodeNdp(Uint8Array.of(...body.subarray(0, 24), ...long)), { kind: 'solicitation', target: VIP })
 })
 
-test('every packet survives both ways', () => {
+test('every packet survives both ways', async () => {
   const addresses = fc.bigInt({ min: 0n, max: 2n ** 128n - 1n })
   const unicast = addresses.filter(address => address >> 120n !== 0xffn)
   const linkLayer = fc.uint8Array({ minLength: 6, maxLength: 6 }).map(bytes => macFromBytes(bytes))
@@ -117,7 +117,7 @@ test('every packet survives both ways', () => {
       { ...plain, requiredKeys: [...plain.requiredKeys] },
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(unicast, addresses, messages, (source, destination, message) => {
       const packet = { source, destination, message }
       const bytes = encodePacket(packet)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Mac, macBytes, parseAddress } from '../../core/ip/index.ts'
 import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
 import {
@@ -92,12 +92,12 @@ const cases: [what: string, change: Change, answer: string][] = [
 ]
 for (const [what, change, answer] of cases) test(`${what}: ${answer}`, () => assert.equal(ask(frame(change)), answer))
 
-test('other frames, cut frames and damaged frames are dropped', () => {
+test('other frames, cut frames and damaged frames are dropped', async () => {
   const good = frame()
   assert.equal(ask(good.with(13, 0)), 'malformed')
   for (let cut = 0; cut < 86; cut++) assert.equal(ask(good.subarray(0, cut)), 'truncated')
   const damage = fc.array(fc.tuple(fc.nat(85), fc.nat(255)), { maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(damage, changes => void ask(changes.reduce((bytes, [at, value]) => bytes.with(at, value), good))),
     { numRuns: 3000 },
   )
@@ -171,7 +171,7 @@ test('a node is queried for its own address, by multicast, then by unicast, and 
   assert.equal(protocol.readReply(query, query.length), undefined)
 })
 
-test('the fast path answers exactly as the responder does', () => {
+test('the fast path answers exactly as the responder does', async () => {
   const texts = ['2001:db8::f', '2001:db8::10', '2001:db8::11', 'ff02::1', 'fe80::9', '::']
   const address = fc.constantFrom(...texts.map(ip))
   const mac = fc.constantFrom(MAC, CLIENT, ROUTER, groupMac(GROUP))
@@ -180,7 +180,7 @@ test('the fast path answers exactly as the responder does', () => {
   const cuts = fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(90) })
   const optional = fc.option(mac, { nil: undefined })
   let answered = 0
-  fc.assert(
+  await fc.assert(
     fc.property(kinds, address, address, address, mac, optional, change, cuts, (...given) => {
       const [kind, source, destination, target, to, linkLayer, damage, cut] = given
       const flags = { router: false, solicited: true, override: true }

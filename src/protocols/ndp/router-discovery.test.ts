@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatAddress, type Mac, macFromBytes, parseAddress } from '../../core/ip/index.ts'
 import { hex } from '../../testing/network/hex.ts'
 import { DecodeError } from '../bytes/index.ts'
@@ -42,7 +42,7 @@ for (const [name, packet, bytes] of [
       assert.throws(() => decodeRouterPacket(bytes.subarray(0, cut)), DecodeError, `${cut}`)
   })
 
-test('every router message comes back as it was', () => {
+test('every router message comes back as it was', async () => {
   const mac = fc.uint8Array({ minLength: 6, maxLength: 6 }).map(macFromBytes)
   const linkLayer = fc.option(mac, { nil: undefined }).map(one => (one === undefined ? {} : { linkLayer: one }))
   const host = fc.bigInt({ min: 1n, max: 2n ** 64n - 1n }).map(low => ip('fe80::') | low)
@@ -55,7 +55,7 @@ test('every router message comes back as it was', () => {
       ...option,
     }))
   const solicitation = linkLayer.map((option): RouterPacket['message'] => ({ kind: 'router solicitation', ...option }))
-  fc.assert(
+  await fc.assert(
     fc.property(host, fc.oneof(advertisement, solicitation), (source, message) => {
       const packet = { source, destination: ALL, message }
       assert.deepEqual(decodeRouterPacket(encodeRouterPacket(packet)), packet)

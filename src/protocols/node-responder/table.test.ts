@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CountCollector } from '../../adapters/linux/layer2/counts.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import type { AnnouncedAddress } from '../../ports/index.ts'
@@ -104,11 +104,11 @@ test('an address that moves to other interfaces keeps its slot', () => {
   assert.deepEqual([parts[0]!.slots, freed], [[0], []])
 })
 
-test('whatever the changes, the worker ends up with the last table, and no slot is used twice', () => {
+test('whatever the changes, the worker ends up with the last table, and no slot is used twice', async () => {
   const rows = fc
     .uniqueArray(fc.nat(20), { maxLength: 12 })
     .map(numbers => numbers.map(number => row(`10.0.0.${number}`)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(rows, { minLength: 1 }), tables => {
       const table = new Layer2Table()
       const worker = new Worker()

@@ -90,8 +90,8 @@ test('the summary names a failed test and its reason', async () => {
 })
 
 test('a property gets the same inputs in each run', async () => {
-  const fastCheck = `import fc from '${import.meta.resolve('fast-check')}'`
-  const printing = testing(`${fastCheck}; test('inputs', () => { throw new Error(fc.sample(fc.uuid(), 1)) })`)
+  const fastCheck = `import * as fc from '${import.meta.resolve('fast-check')}'`
+  const printing = testing(`${fastCheck}; test('inputs', async () => { throw Error(await fc.sample(fc.uuid(), 1)) })`)
   const input = async () => /Error: (\S+)/.exec((await run([printing])).output)![1]
   assert.equal(await input(), await input())
 })

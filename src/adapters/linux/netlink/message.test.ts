@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { type InterfaceChange, InterfaceTable } from '../../../protocols/node-responder/index.ts'
 import { hex } from '../../../testing/network/hex.ts'
@@ -94,13 +94,13 @@ test('an attribute that is longer than its message ends the list', () => {
   assert.deepEqual(parseNetlink(up.with(56, 200), true), [{ kind: 'link', link: rest }])
 })
 
-test('random bytes never cause an error', () => {
+test('random bytes never cause an error', async () => {
   const messy = fc
     .tuple(fc.constantFrom(up, gone, address4, done), fc.array(fc.tuple(fc.nat(79), fc.nat(255)), { maxLength: 6 }))
     .map(([bytes, changes]) =>
       changes.reduce((bytes, [at, value]) => (at < bytes.length ? bytes.with(at, value) : bytes), bytes),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(messy, fc.uint8Array()), bytes => void parseNetlink(bytes, true)),
     { numRuns: 2000 },
   )

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { TcpAoKey } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { PeerSecrets } from '../../../ports/index.ts'
@@ -160,7 +160,7 @@ class KernelKeys {
 }
 
 for (const listens of [true, false])
-  test(`any keys can be replaced by any others: ${listens ? 'a listener' : 'a connection'}`, () => {
+  test(`any keys can be replaced by any others: ${listens ? 'a listener' : 'a connection'}`, async () => {
     const number = fc.nat(3)
     const key = fc.record({ sendId: number, receiveId: number, secret: fc.constantFrom('a', 'b') })
     const unique = { minLength: 1, selector: ({ sendId }: { sendId: number }) => sendId }
@@ -171,7 +171,7 @@ for (const listens of [true, false])
     const secrets: fc.Arbitrary<Partial<PeerSecrets>> = listens
       ? fc.oneof(aoKeys, fc.constantFrom({}, { md5Password: 'a' }))
       : aoKeys // a connection cannot change between MD5 and TCP-AO
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(secrets, { minLength: 2, maxLength: 5 }), steps => {
         const kernel = new KernelKeys(listens)
         const signatures = new Signatures(kernel.set, listens)

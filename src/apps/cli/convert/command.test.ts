@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { stringify } from 'yaml'
 import { parseObjects } from '../../../inspect/files/index.ts'
 import { captureOutput } from '../../../testing/system/captured-output.ts'
@@ -101,7 +101,7 @@ test('a v1beta1 peer is the same after conversion to v1beta2 and back', async ()
     { requiredKeys: ['myASN', 'peerASN', 'peerAddress'] },
   )
   await fc.assert(
-    fc.asyncProperty(spec, async old => {
+    fc.property(spec, async old => {
       const there = await convert(peer(old, 'v1beta1'), '--to', 'v1beta2')
       const back = await convert(there.out, '--to', 'v1beta1')
       assert.deepEqual(objectsOf(back.out, 'back'), objectsOf(peer(old, 'v1beta1'), 'old'))

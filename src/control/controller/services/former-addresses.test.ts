@@ -1,7 +1,7 @@
 /** A change of the pools or of a Service takes addresses, and its undo gives them back. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { recordsOf } from '../../../api/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
@@ -70,7 +70,7 @@ test('wrong ranges outside the first one, and their undo, leave every Service on
   const records = fc.constantFrom({}, { conditions: false }, { annotations: false })
   const mistakes = fc.array(mistake, { minLength: 1, maxLength: 3 })
 
-  const property = fc.asyncProperty(records, someServices, someGaps, mistakes, async (options, all, gaps, history) => {
+  const property = fc.property(records, someServices, someGaps, mistakes, async (options, all, gaps, history) => {
     const setup = await ServiceSetup.of([lan(FIRST_V4, FIRST_V6)], options)
     const names = await fillWithGaps(setup, all, gaps)
     const addresses = () => Object.fromEntries(names.map(name => [name, addressesOf(setup, name)]))
@@ -94,7 +94,7 @@ test('edits of Services and pools, undone in any order or from a backup, leave e
   const history = fc.record({ all: someServices, gaps: someGaps, edits, wrongPools, undo, when: restarts, backupOrder })
   const grace = { noPoolsGraceMs: Number.POSITIVE_INFINITY, poolReturnGraceMs: 60_000 }
 
-  const property = fc.asyncProperty(history, async ({ all, gaps, edits, wrongPools, undo, when, backupOrder }) => {
+  const property = fc.property(history, async ({ all, gaps, edits, wrongPools, undo, when, backupOrder }) => {
     // A Service that requests no pool would stay in dmz, where its address is valid.
     const original = (name: string): ServiceFields => ({ ...SERVICES[name], pool: 'lan', ips: undefined })
     const setup = await ServiceSetup.of(pools, grace)
@@ -170,7 +170,7 @@ test('no Service gets an address that another one remembers while its pool has a
   const steps = fc.array(step, { minLength: 2, maxLength: 4 })
   let checked = 0
 
-  const property = fc.asyncProperty(someServices, someGaps, steps, async (all, gaps, history) => {
+  const property = fc.property(someServices, someGaps, steps, async (all, gaps, history) => {
     let pools = [poolFor('lan', 1, { from: 0, size: 14 })]
     const setup = await ServiceSetup.of(pools)
     const names = await fillWithGaps(setup, all, gaps)

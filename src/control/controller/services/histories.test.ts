@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
 import { DUAL, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/controller/service-setup.ts'
 
@@ -141,7 +141,7 @@ const steps = fc.oneof(
 )
 
 test('a Service has its first address after any history, unless a stated rule took it', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(Number.POSITIVE_INFINITY, 0),
     fc.shuffledSubarray(NAMES, { minLength: 5 }),
     fc.array(steps, { maxLength: 40, size: 'max' }),

@@ -1,7 +1,7 @@
 /** Services on one address get the same change, one after another, and end on that address. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseService, services } from '../../../api/index.ts'
 import { ALLOCATED_CONDITION, REJOIN_WAIT_MS } from '../../../core/allocator/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
@@ -53,7 +53,7 @@ const sharer = fc.constantFrom<ServiceFields>({}, { ips: '10.0.0.1' }, { pool: '
 const write = fc.record({ turn: fc.nat(), pauseMs: fc.constantFrom(undefined, 0, 3500), restarts: fc.boolean() })
 
 test('in any order, with pauses, restarts and a Service that waits, all end on their addresses', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(ROOMY, FULL),
     fc.constantFrom<ServiceFields>({ key: 'new' }, { local: 'game' }),
     fc.array(fc.tuple(sharer, write), { minLength: 2, maxLength: 5 }),

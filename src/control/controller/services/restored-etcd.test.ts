@@ -1,7 +1,7 @@
 /** etcd is restored while the controller runs, and its watches return one after the other. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { services } from '../../../api/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { pin, poolOf, ServiceSetup } from '../../../testing/controller/service-setup.ts'
@@ -39,7 +39,7 @@ const laterChange = fc.oneof(
 )
 
 test('all Services have the addresses of the snapshot, in whichever order watches and leadership return', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.shuffledSubarray(NAMES, { minLength: 3 }),
     fc.array(laterChange, { minLength: 1, maxLength: 6, size: 'max' }),
     fc.shuffledSubarray(['pools', 'services', 'lease'] as const, { minLength: 3 }),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Range } from '../../ip/index.ts'
 import { findOverlaps, type PoolEntry } from './overlap.ts'
 
@@ -24,9 +24,9 @@ const range = fc
   .tuple(fc.constantFrom('ipv4' as const, 'ipv6' as const), fc.nat(60), fc.nat(6))
   .map(([family, first, size]): Range => ({ family, first: BigInt(first), last: BigInt(first + size) }))
 
-test('it finds the same overlaps as the simple algorithm', () => {
+test('it finds the same overlaps as the simple algorithm', async () => {
   let found = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { maxLength: 20 }), ranges => {
       const entries = ranges.map(entry)
       const overlaps = findOverlaps(entries)

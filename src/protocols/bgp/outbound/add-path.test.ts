@@ -1,7 +1,7 @@
 /** Copies of a path for peers that accept several (RFC 7911). */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Family, formatPrefix, parseAddress, parsePrefix } from '../../../core/ip/index.ts'
 import { ourSettings, theirOpen } from '../../../testing/bgp/bgp-settings.ts'
 import { endOfRib } from '../../../testing/bgp/end-of-rib.ts'
@@ -227,7 +227,7 @@ test('if the attributes are too long for a message, no copy is sent, and older o
   assert.deepEqual(changes(outbound), [[[], ['10.0.0.1/32 1', '10.0.0.1/32 2']]])
 })
 
-test('after any sequence of changes the peer has exactly the right copies of every route', () => {
+test('after any sequence of changes the peer has exactly the right copies of every route', async () => {
   const texts = ['10.0.0.0/24', '10.0.0.1/32', '10.0.1.0/24', '2001:db8::/64', '2001:db8::1/128']
   const sets: RouteAttributes[] = [{ communities: [] }, { communities: [community(1, 1)] }, { communities: [], med: 5 }]
   const text = fc.constantFrom(...texts)
@@ -242,7 +242,7 @@ test('after any sequence of changes the peer has exactly the right copies of eve
     fc.record({ kind: fc.constant('open' as const), agreement }),
     fc.record({ kind: fc.constant('close' as const) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), agreement, (actions, last) => {
       const outbound = new Outbound({ localAsn: 64500, defaultLocalPref: 100 })
       const desired = new Map<string, Route>()

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Family, formatPrefix, type Prefix, parseAddress, parsePrefix } from '../../../core/ip/index.ts'
 import { ourSettings, theirOpen } from '../../../testing/bgp/bgp-settings.ts'
 import { endOfRib } from '../../../testing/bgp/end-of-rib.ts'
@@ -395,7 +395,7 @@ test('without a session no changes are collected', () => {
   assert.equal(outbound.reasonNotSent(prefix('10.0.0.1/32')), 'the session is not established')
 })
 
-test('after any sequence of changes the peer has exactly the right routes', () => {
+test('after any sequence of changes the peer has exactly the right routes', async () => {
   const prefixes = ['10.0.0.0/24', '10.0.0.1/32', '10.0.1.0/24', '2001:db8::/64', '2001:db8::1/128'].map(prefix)
   const sets: RouteAttributes[] = [plain, { communities: [community(1, 1)] }, { communities: [], med: 5 }]
   const index = fc.nat({ max: prefixes.length - 1 })
@@ -406,7 +406,7 @@ test('after any sequence of changes the peer has exactly the right routes', () =
     fc.record({ kind: fc.constant('refresh' as const), family: fc.constantFrom(1 as const, 2 as const) }),
     fc.record({ kind: fc.constant('reset' as const) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), actions => {
       const outbound = opened()
       let peer = new Peer()

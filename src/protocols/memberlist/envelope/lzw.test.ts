@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { compress, decompress } from './lzw.ts'
 
 const LIMIT = 1 << 20
 
-test('any input is the same after compression and decompression', () => {
+test('any input is the same after compression and decompression', async () => {
   const repetitive = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 20_000 }).map(list => Uint8Array.from(list))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 12_000 }), repetitive), bytes => {
       assert.deepEqual(decompress(compress(bytes), LIMIT), bytes)
     }),
