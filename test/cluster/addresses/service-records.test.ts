@@ -162,7 +162,7 @@ describe("the controller's records", needs(LAST_RELEASE), () => {
     }))
 
   test('the command that removes the conditions also ends the dispute about the copies', async () => {
-    await shell(commandsOf('docs/reference/addresses.md', 'Remove the records')[0]!)
+    await shell(commandsOf('docs/reference/addresses.md', 'What the controller records')[0]!)
     await areAllCopied()
   })
 

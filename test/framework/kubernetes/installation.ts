@@ -125,7 +125,8 @@ export async function runsOnly(tag: string): Promise<void> {
 
 /** The shell examples in a section of a page. */
 export function commandsOf(page: string, title: string): string[] {
-  const section = readFileSync(page, 'utf8').split(`\n## ${title}\n`)[1]?.split('\n## ')[0] ?? ''
+  const section = readFileSync(page, 'utf8').split(`\n## ${title}\n`)[1]?.split('\n## ')[0]
+  if (section === undefined) throw new Error(`${page} has no section "${title}"`)
   return scriptsIn(section)
 }
 
