@@ -1,6 +1,7 @@
 /** Scenarios with random faults that overlap: a cluster, its options, its Services and its faults. */
 import { FAULT_KINDS, type FaultKind, HARMLESS, SIMULATED_KINDS } from '../framework/faults/kinds.ts'
 import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
+import { boundMs } from '../framework/guarantees/bounds.ts'
 import { nodeNames } from './network/plan.ts'
 import { type ServicePlan, type Setup, servicePlan } from './setup.ts'
 
@@ -143,7 +144,7 @@ function setupOf(dice: Dice, seed: number, isLarge: boolean): Setup {
     closedPorts: dice.some(['heartbeats', 'kubelet', 'kube-proxy', 'ping'] as const, 0.05),
     flags: dice.some(flags, 0.15),
     apiNode: dice.chance(0.2) ? nodes[0] : undefined,
-    catchUpMs: dice.pick([20, 150, 1500]),
+    catchUpMs: dice.pick([20, 150, boundMs('reopening')]),
     conditions: dice.chance(0.3) ? { loss: 0.005, jitterMs: 2, reorder: 0.02, duplicate: 0.02 } : {},
   }
 }

@@ -19,7 +19,8 @@ export function reachesRouter(node: string, moment: Moment): boolean {
 }
 
 export function isOutdated(node: string, { name }: WatchedService, { nodes }: Moment): boolean {
-  return nodes[node]!.speakerView.missed.includes(name)
+  const { speakerView, reopenedView } = nodes[node]!
+  return speakerView.missed.includes(name) || reopenedView.missed.includes(name)
 }
 
 /** It has been without the API server for so long that it must leave its addresses to nodes that can serve. */

@@ -39,6 +39,8 @@ export type Observation =
   | { readonly kind: 'fault' | 'repair'; readonly fault: Fault }
   /** `replaced`: a rollout or an administrator ends the speaker's Pod. */
   | { readonly kind: 'speaker'; readonly node: string; readonly state: 'started' | 'replaced' | 'ended' }
+  /** Only in a simulation: the node's speaker has closed its watches, and asks the API server for new ones. */
+  | { readonly kind: 'watches-reopened'; readonly node: string }
   /** The nodes that reply to an ARP or NDP request, or the router's next hops. */
   | { readonly kind: 'announcers'; readonly address: string; readonly nodes: readonly string[] }
   | { readonly kind: 'gratuitous'; readonly address: string; readonly node: string }

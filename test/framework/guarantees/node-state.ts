@@ -20,6 +20,8 @@ export interface NodeState {
   /** Until when the speaker's watches may be dead without a sign, and the Services that have changed meanwhile. */
   readonly speakerView: View
   readonly proxyView: View
+  /** Until when watches that the speaker has reopened may deliver nothing, and what has changed meanwhile. */
+  readonly reopenedView: View
   /** From when kube-proxy's rules are back after a reboot. */
   readonly rulesAt: number
   /** When a restarted kube-proxy has had the time for its first sync. */
@@ -68,6 +70,7 @@ export const AT_START: NodeState = {
   outOfTurnUntil: 0,
   speakerView: CURRENT,
   proxyView: CURRENT,
+  reopenedView: CURRENT,
   rulesAt: 0,
   syncedAt: 0,
   trustedUntil: 0,
@@ -132,6 +135,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
       changed,
     }),
     proxyView: nextView(state.proxyView, clockMs, { isCutOff: isProxyStuck, isSilent: true, changed }),
+    reopenedView: nextView(state.reopenedView, clockMs, { isCutOff: false, isSilent: false, changed }),
   }
 }
 
@@ -165,6 +169,8 @@ function trustInRules(node: string, { event, faults, nodes, clockMs }: Step): Pa
 
 function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
   if (faults.hit(node, 'speaker-pending')) return { speaker: 'ended' }
+  if (event?.kind === 'watches-reopened' && event.node === node)
+    return { reopenedView: { ...nodes[node]!.reopenedView, currentAt: clockMs + boundMs('reopening') } }
   if (event?.kind !== 'speaker' || event.node !== node) return {}
   const { speaker, isReplacedWrongly, isUnconfigured, outOfTurnUntil } = nodes[node]!
   if (event.state === 'started')

@@ -74,6 +74,8 @@ function describe(event: Event): string {
       return `${event.kind.toUpperCase()} ${describeFault(event.fault)}`
     case 'speaker':
       return `speaker of ${event.node} ${event.state}`
+    case 'watches-reopened':
+      return `speaker of ${event.node} reopens its watches`
     case 'announcers':
       return `${event.address} is announced by [${event.nodes}]`
     case 'gratuitous':

@@ -12,6 +12,15 @@ guarantee('stops', (breaks, holds) => {
     breaks(`an excluded node goes on: ${protocol}`, [excluded], { protocol })
     holds(`it stops: ${protocol}`, [excluded, announced(20.5, second)], { protocol })
     holds(`it cannot know: ${protocol}`, [during(15, 45, 'api-unreachable', [first]), excluded], { protocol })
+    const stopsAt = (seconds: number, reopenedAt: number, node: string) => [
+      at(reopenedAt, { kind: 'watches-reopened', node }),
+      excluded,
+      announced(seconds, second),
+    ]
+    holds(`its watches are being reopened: ${protocol}`, stopsAt(22, 19.9, first), { protocol })
+    breaks(`it goes on when they deliver again: ${protocol}`, stopsAt(23, 19.9, first), { protocol })
+    breaks(`they delivered again before the change: ${protocol}`, stopsAt(22, 18.4, first), { protocol })
+    breaks(`those of another node are being reopened: ${protocol}`, stopsAt(22, 19.9, third), { protocol })
     breaks(`a node goes on without its endpoint: ${protocol}`, [endpoints(20, second)], local)
     holds(`its Pod may still be terminating: ${protocol}`, [endpoints(20, second), announced(24, second)], local)
     breaks(`simulated Pods end at once: ${protocol}`, [endpoints(20, second), announced(24, second)], simulated)

@@ -105,6 +105,7 @@ export class Machine {
       wallOffsetMs: () => world.clocks.offsetMsOf(node),
     })
     const api = new ApiClient(world, process, node)
+    api.onBehind(() => world.record({ kind: 'watches-reopened', node }))
     const podUid = world.kube.put(pods, speakerPod(node, 'Running')).metadata.uid!
     const build = world.setup.upstream?.includes(node) ? buildUpstreamSpeaker : buildSpeaker
     const program = build({ world, node, podUid, process, api, kubeProxy, flags, portProbe: this.#probeFrom(process) })
