@@ -1,7 +1,7 @@
 /** The chart and the all-in-one files of a release: those of deploy/, with its registry and version. */
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PLACEHOLDER_REGISTRY } from '../../src/core/kubernetes/images.ts'
+import { BundledFiles, copyChart } from '../../src/adapters/install/index.ts'
 import { chartWithVersion, withImages } from './version.ts'
 
 const DEPLOY = join(import.meta.dirname, '../../deploy')
@@ -13,9 +13,9 @@ interface Release {
 }
 
 export function writeChart(folder: string, { registry, version }: Release): void {
-  cpSync(join(DEPLOY, 'helm/metallb'), folder, { recursive: true })
-  rewrite(join(folder, 'Chart.yaml'), text => chartWithVersion(text, version))
-  rewrite(join(folder, 'values.yaml'), text => text.replaceAll(PLACEHOLDER_REGISTRY, registry))
+  copyChart(new BundledFiles(), folder, registry)
+  const file = join(folder, 'Chart.yaml')
+  writeFileSync(file, chartWithVersion(readFileSync(file, 'utf8'), version))
 }
 
 export function writeAllInOne(folder: string, { registry, version }: Release): void {
@@ -24,8 +24,4 @@ export function writeAllInOne(folder: string, { registry, version }: Release): v
     const text = readFileSync(join(DEPLOY, 'all-in-one', file), 'utf8')
     writeFileSync(join(folder, file), withImages(text, version, registry))
   }
-}
-
-function rewrite(file: string, change: (text: string) => string): void {
-  writeFileSync(file, change(readFileSync(file, 'utf8')))
 }

@@ -1,4 +1,5 @@
 export { BundledFiles, CHARTS, CTR_SCRIPT, manifestsFile, packFiles } from './bundled-files.ts'
+export { copyChart } from './chart.ts'
 export { clusterPrograms } from './cluster-programs.ts'
 export { resolveKubeconfig } from './kubeconfig.ts'
 export { blobPath, type Descriptor, NAME_ANNOTATION, OciLayout } from './oci-layout.ts'

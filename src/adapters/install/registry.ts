@@ -2,9 +2,9 @@
 import { hash } from 'node:crypto'
 import type { Registries } from '../../ports/index.ts'
 import type { BundledFiles } from './bundled-files.ts'
+import { pushChart } from './chart.ts'
 import { exec, outputsOf, requireProgram } from './programs.ts'
 import { dockerConfigFor } from './pull-secret.ts'
-import { pushChart } from './push-chart.ts'
 
 const REFUSED = /denied|unauthorized|authentication required|forbidden/i
 

@@ -6,6 +6,13 @@ import { type BundledFiles, CHARTS } from './bundled-files.ts'
 import { exec, requireProgram } from './programs.ts'
 import { dockerConfigFor } from './pull-secret.ts'
 
+/** The copy takes its images from the registry by default. */
+export function copyChart(files: BundledFiles, folder: string, registry: string): void {
+  cpSync(files.pathOf(CHARTS.metallb), folder, { recursive: true })
+  const values = files.read(`${CHARTS.metallb}/values.yaml`).replaceAll(PLACEHOLDER_REGISTRY, registry)
+  writeFileSync(join(folder, 'values.yaml'), values)
+}
+
 export async function pushChart(
   files: BundledFiles,
   { registry, version, isPlainHttp }: { registry: string; version: string; isPlainHttp: boolean },
@@ -13,9 +20,7 @@ export async function pushChart(
   await requireProgram('helm')
   const folder = temporaryFolder()
   const chart = join(folder, 'metallb')
-  cpSync(files.pathOf(CHARTS.metallb), chart, { recursive: true })
-  const values = files.read(`${CHARTS.metallb}/values.yaml`).replaceAll(PLACEHOLDER_REGISTRY, registry)
-  writeFileSync(join(chart, 'values.yaml'), values)
+  copyChart(files, chart, registry)
   await exec(['helm', 'package', chart, `--version=${version}`, `--app-version=${version}`, `--destination=${folder}`])
 
   // Helm does not find the login of skopeo, which has pushed the images. A registry may also need none.
