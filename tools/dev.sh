@@ -36,6 +36,7 @@ case $1 in
     tools/knip/node_modules/.bin/knip --no-progress --treat-config-hints-as-errors
     node tools/generate/crds.ts --check
     npm run --silent docs -- --build
+    node --test --test-reporter=dot tools/site/.vitepress/search.test.ts
     ;;
   generate) generate "${@:2}" ;;
   simulate) exec node test/simulation/run.ts "${@:2}" ;;

@@ -22,9 +22,15 @@ export function filesOfSite(): Set<string> {
 
 /** Takes a path from the repository's root, or a relative one. */
 export function pathOnSite(file: string): string {
-  const visible = file.replace('.github/', 'github/') // VitePress skips hidden folders
+  const visible = file.replace(/(?<=^|\/)\.(?=\w)/g, '') // VitePress skips hidden files and folders
   if (isImage(file)) return visible
   return isMarkdown(file) ? visible.replace(/README\.md$/, 'index.md') : `${visible}.md`
+}
+
+/** VitePress takes a link for good if its file exists, also if it has made no page of that file. */
+export function requireAllPages(built: readonly string[]): void {
+  const missing = [...filesOfSite()].filter(file => !isImage(file) && !built.includes(pathOnSite(file)))
+  if (missing.length > 0) throw new Error(`the site has dead links, because it has no page for ${missing.join(', ')}`)
 }
 
 export function contentOnSite(file: string, release: Release | undefined): string | Buffer {

@@ -1,9 +1,9 @@
-/** The pages of the site that is built for a release. */
+/** The pages of the site, also as they are built for a release. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { VERSION } from '../../../tools/manifests/version.ts'
-import { contentOnSite, filesOfSite } from '../../../tools/site/pages.ts'
+import { contentOnSite, filesOfSite, pathOnSite, requireAllPages } from '../../../tools/site/pages.ts'
 import { isForUsers, releaseIn, rewritesFor } from '../../../tools/site/release.ts'
 
 const RELEASE = { registry: 'images.test/lb', url: 'https://files.test/lb' }
@@ -33,4 +33,15 @@ test("the commands name the release's package, chart and manifests", () => {
 test('without a release the pages stay as they are, and half of its names are an error', () => {
   assert.match(String(contentOnSite('README.md', releaseIn({}))), /No release is published yet/)
   assert.throws(() => releaseIn({ SITE_URL: RELEASE.url }), /needs both SITE_REGISTRY and SITE_URL/)
+})
+
+test('a hidden file gets a visible page, and links keep their steps to parent folders', () => {
+  assert.equal(pathOnSite('../.devcontainer/devcontainer.json'), '../devcontainer/devcontainer.json.md')
+  assert.equal(pathOnSite('./tools/site/.vitepress/.env'), './tools/site/vitepress/env.md')
+})
+
+test('a linked file of which the build has made no page is an error', () => {
+  const pages = [...filesOfSite()].map(pathOnSite)
+  requireAllPages(pages)
+  assert.throws(() => requireAllPages(pages.filter(page => page !== 'LICENSE.md')), /has no page for LICENSE$/)
 })

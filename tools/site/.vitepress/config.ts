@@ -3,13 +3,15 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { slug } from 'github-slugger'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
-import { PAGES_FOLDER } from '../pages.ts'
+import { PAGES_FOLDER, requireAllPages } from '../pages.ts'
 import { sidebarOf } from '../sidebar.ts'
+import { MINI_SEARCH } from './search.ts'
 
 const { version, description } = JSON.parse(readFileSync('package.json', 'utf8'))
 
 /** The search leaves out source files and the pages for contributors. */
-const NOT_SEARCHED = /^(src|test|tools|deploy|bench|github|LICENSE|CONTRIBUTING|docs\/(decisions|ARCHITECTURE|release))/
+const NOT_SEARCHED =
+  /^(src|test|tools|deploy|bench|github|devcontainer|LICENSE|CONTRIBUTING|docs\/(decisions|ARCHITECTURE|release))/
 
 export default defineConfig({
   title: 'MetalLB in TypeScript',
@@ -27,6 +29,7 @@ export default defineConfig({
     config: markdown => markdown.disable('emoji').use(showFileNames).use(keepAnchors).use(markFlags).use(labelCells),
   },
   vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
+  buildEnd: ({ pages }) => requireAllPages(pages),
   themeConfig: {
     nav: [
       { text: 'Manual', link: '/docs/' },
@@ -39,7 +42,7 @@ export default defineConfig({
       provider: 'local',
       options: {
         detailedView: true,
-        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        miniSearch: MINI_SEARCH,
         _render: (text, page, markdown) => (NOT_SEARCHED.test(page.relativePath) ? '' : markdown.render(text, page)),
       },
     },
