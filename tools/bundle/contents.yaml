@@ -313,6 +313,8 @@ tools:
   - control/configure
   - control/controller/link-prefix
   - control/controller/webhooks
+  - control/node-agent
+  - control/node-agent/avoid-dead-nodes
   - control/operator
   - control/shared
   - control/shared/cluster-use

@@ -7,7 +7,12 @@ export interface PodResource extends KubeObject {
     nodeName?: string
     serviceAccountName?: string
     imagePullSecrets?: { name: string }[]
-    initContainers?: { name?: string; image?: string; resources?: { limits?: Record<string, string> } }[]
+    initContainers?: {
+      name?: string
+      image?: string
+      ports?: { hostPort?: number }[]
+      resources?: { requests?: Record<string, string>; limits?: Record<string, string> }
+    }[]
     containers?: {
       name?: string
       image?: string
@@ -31,6 +36,7 @@ export interface PodResource extends KubeObject {
     nodeSelector?: Record<string, string>
     tolerations?: Toleration[]
     affinity?: Affinity
+    topologySpreadConstraints?: { whenUnsatisfiable?: string }[]
   }
   status?: {
     phase?: string

@@ -44,6 +44,7 @@ const WEB_POD = object(
   'Pod',
   {
     name: 'web-1',
+    labels: { app: 'web' },
     ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: '1', controller: true }],
   },
   { spec: { nodeName: 'n1', tolerations: [{ key: 'node.kubernetes.io/unreachable', tolerationSeconds: 300 }] } },
@@ -55,7 +56,7 @@ const WORKING = [
   withMetadata(node('n2'), { labels: { 'metallb.io/drain': 'true' } }),
   pool('lan', ['192.0.2.8/30']),
   advertisement,
-  fromLan(service('web', '192.0.2.10'), { tier: 'front' }),
+  fromLan(service('web', '192.0.2.10', { selector: { app: 'web' } }), { tier: 'front' }),
   { ...slice('web', 'n1'), endpoints: [{ addresses: ['10.0.0.1'], nodeName: 'n1', targetRef: { name: 'web-1' } }] },
   WEB_POD,
   announcement('ServiceL2Status', 'web', 'n1'),
@@ -93,7 +94,7 @@ test('status shows the summary, then each problem with its Services and its reme
   Namespace      metallb-system
   Mode           layer 2
   Protections    none (highAvailability turns them on)
-  If a node dies 1 Service loses new connections for about 6 min; ${FORECAST_END}
+  If a node dies 1 Service loses new connections for at least 6 min; ${FORECAST_END}
 ✓ Controller     1/1 ready
 ✓ Speakers       2/2 ready, 1 drained
 ✓ Configuration  valid
@@ -124,7 +125,7 @@ const CODES: [line: string, code: number][] = [
   ['get pods', EXIT.usage],
   ['get pool nope', EXIT.failed],
   ['get pool lan nope', EXIT.failed],
-  ['get failover web', EXIT.ok],
+  ['get failover web', EXIT.unknown],
   ['get failover nope', EXIT.failed],
   ['get failover --watch', EXIT.usage],
   ['explain 192.0.2.10', EXIT.ok],
@@ -179,7 +180,7 @@ test('get failover has a row for each Service, and explain and status print the 
   const { run } = await clusterWith(t, [...WORKING, OLD])
   const { out, err } = await run('get failover')
   const [titles, web, old] = out.split('\n').map(line => line.split(/ {3,}/))
-  const outage = 'until its Pod runs elsewhere, about 6 min'
+  const outage = 'until its Pod runs elsewhere, at least 6 min'
   assert.deepEqual(titles, ['SERVICE', 'WORST-NODE', 'FAILING', 'OUTAGE', 'CAUSE', 'TO-SHORTEN-IT'])
   assert.deepEqual(web!.slice(0, 4), ['default/web', 'n1', 'all', outage])
   assert.deepEqual(old!.slice(0, 4), ['shop/old', '<none>', '<none>', 'not announced'])
@@ -189,7 +190,7 @@ test('get failover has a row for each Service, and explain and status print the 
 
   const jsonOf = async (line: string) => JSON.parse((await run(`${line} -o json`)).out)
   const { items, summary } = await jsonOf('get failover')
-  assert.equal(items[0].seconds, 360)
+  assert.equal(items[0].minSeconds, 360)
   assert.deepEqual((await jsonOf('explain service default/web')).failover, items[0])
   assert.equal((await jsonOf('status')).ifNodeDies, summary)
 })

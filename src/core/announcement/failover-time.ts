@@ -20,7 +20,7 @@ export interface Move {
   readonly services: readonly Service[]
   /** The node that has the clients, and each node that may take them. An address can return, so all must keep. */
   readonly nodes: readonly string[]
-  readonly reportOf: (node: string) => NodeReport | undefined
+  readonly reportOf: (node: string) => Pick<NodeReport, 'keepsConnections'> | undefined
 }
 
 export type WaitReason = Reason<'sessionAffinity' | 'portNotKept' | 'connectionsNotKept'>

@@ -8,6 +8,17 @@ export interface Minority {
   readonly expected: number
 }
 
+/**
+ * Returns undefined if this node reaches a majority. On an even split, the half with the lowest node name continues.
+ * Names are compared as strings.
+ */
+export function minorityOf(expected: Iterable<string>, seen: ReadonlySet<string>): Minority | undefined {
+  const all = [...new Set([...expected, ...seen])].sort()
+  const twice = 2 * seen.size
+  if (twice > all.length || (twice === all.length && seen.has(all[0]!))) return undefined
+  return { seen: seen.size, expected: all.length }
+}
+
 /** Why a node that should answer does not (`--require-majority`). */
 export function inMinority(node: string, { seen, expected }: Minority): Reason {
   const message =

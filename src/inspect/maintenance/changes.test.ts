@@ -69,6 +69,7 @@ test('each change waits for its own end', () => {
       moves: [],
       stays: [],
       routes: [],
+      ...(message.endsWith('in service') && { onOneNode: [] }),
       outcome: { kind: 'done', message },
     })),
   )

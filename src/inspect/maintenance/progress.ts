@@ -27,6 +27,13 @@ export interface RouteChange {
   readonly staysInUse: boolean
 }
 
+/** A Service whose ready Pods are all on one node. */
+export interface OnOneNode {
+  readonly service: string
+  readonly node: string
+  readonly pods: number
+}
+
 /** Clients' TCP connections that pass through a node. */
 export interface OpenConnections {
   readonly address: string
@@ -47,6 +54,8 @@ export interface Progress {
   readonly routes: readonly RouteChange[]
   /** Once a node is drained, if connections are kept and could be counted. */
   readonly connections?: readonly OpenConnections[]
+  /** Once a node is undrained. Kubernetes does not move back the Pods that `kubectl drain` has moved. */
+  readonly onOneNode?: readonly OnOneNode[]
   readonly outcome: Outcome
 }
 

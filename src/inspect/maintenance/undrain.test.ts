@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
 import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
-import { undrainProgress } from './index.ts'
+import { situationOf, undrainProgress } from './index.ts'
 
 const BEFORE: Sketch = { services: [{ name: 'web', ip: '10.0.0.1', prefers: 'n1' }], announces: { n2: ['web'] } }
 const UNREACHABLE = [{ node: 'n1', error: 'connection refused', isUnreachable: true as const }]
@@ -43,6 +44,25 @@ test('undrain is done when the node has its addresses back', () => {
   const { moves, outcome } = progress({ announces: { n1: ['web'] } })
   assert.deepEqual(moves, [{ service: 'default/web', addresses: ['10.0.0.1'], from: ['n2'], to: 'n1' }])
   assert.deepEqual(outcome, { kind: 'done', message: 'node n1 is in service' })
+})
+
+test('undrain names the Services whose ready Pods are all on one node, those with most Pods first', () => {
+  const podsOn = { apart: ['n2', 'n3'], single: ['n3'], together: ['n2', 'n2'] }
+  const services = Object.keys(podsOn).map((name, index) => ({ name, ip: `10.0.0.${index + 1}`, prefers: 'n2' }))
+  const now = aSituation({ services })
+  const endpointSlices = Object.entries(podsOn).map(([name, nodes]) => ({
+    metadata: { name, namespace: 'default', labels: { 'kubernetes.io/service-name': name } },
+    endpoints: nodes.map((nodeName, index) => ({
+      addresses: ['10.1.0.1'],
+      nodeName,
+      targetRef: { name: `p${index}` },
+    })),
+  }))
+  const withPods = situationOf({ ...now.facts, cluster: { ...now.facts.cluster, endpointSlices } }, { hash: sha256 })
+  assert.deepEqual(undrainProgress('n1', now, withPods).onOneNode, [
+    { service: 'default/together', node: 'n2', pods: 2 },
+    { service: 'default/single', node: 'n3', pods: 1 },
+  ])
 })
 
 test('undrain does not wait for kube-proxy in a cluster that has none', () => {

@@ -4,7 +4,8 @@ import { recordOf } from '../../core/kubernetes/service-records.ts'
 import { formatReason } from '../../core/reasons/reason.ts'
 import { counted, shortList } from '../../core/text/words.ts'
 import { membersOf } from '../explain/index.ts'
-import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
+import { soleNodeOf } from '../status/index.ts'
+import { movesOf, nothingMoves, type OnOneNode, type Outcome, type Progress, pendingMoves } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, stateOf, unconfirmedRoutes, wantedRoutes } from './routes.ts'
 import type { Situation } from './situation.ts'
 
@@ -16,12 +17,23 @@ export function undrainProgress(node: string, before: Situation, now: Situation)
   const wanted = wantedRoutes(node, now)
   const restored = [...wanted].flatMap(([prefix, isLowered]) => (isLowered ? [] : prefix))
   const done: Outcome = { kind: 'done', message: `node ${node} is in service${keptByOthers(node, now)}` }
+  const pending = pendingMoves(keys, now) ?? routesNotSent(wanted, node, now)
   return {
     moves: movesOf(keys, before, now),
     stays: [],
     routes: restored.map(prefix => ({ prefix, gracefulShutdown: false, staysInUse: false })),
-    outcome: pendingMoves(keys, now) ?? routesNotSent(wanted, node, now) ?? done,
+    onOneNode: pending === undefined ? servicesOnOneNode(now) : undefined,
+    outcome: pending ?? done,
   }
+}
+
+/** Those with several Pods come first, because their owners expect them to survive the loss of a node. */
+function servicesOnOneNode({ services, facts }: Situation): OnOneNode[] {
+  const found = [...services.keys()].flatMap(service => {
+    const sole = soleNodeOf(service, facts.cluster)
+    return sole === undefined ? [] : { service, node: sole.node, pods: sole.pods.length }
+  })
+  return found.sort((a, b) => b.pods - a.pods)
 }
 
 function keptByOthers(node: string, now: Situation): string {

@@ -1,6 +1,14 @@
 export { type AddressUse, lookUpAddress } from './address-use.ts'
 export { type AddressRow, addressRows } from './addresses.ts'
-export { type FailoverRow, type Forecast, forecastOf, NOT_COVERED, readSolePods } from './forecast/index.ts'
+export {
+  type FailoverRow,
+  type Forecast,
+  forecastOf,
+  NOT_COVERED,
+  readLeaderLeaseMs,
+  readSolePods,
+  soleNodeOf,
+} from './forecast/index.ts'
 export { type ClusterStatus, rowsOf, statusOf } from './model.ts'
 export type { NodeRow } from './nodes.ts'
 export type { Note } from './notes.ts'

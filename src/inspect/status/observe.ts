@@ -2,7 +2,7 @@
 import { evidenceAboutCluster } from '../diagnose/index.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Answers, type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
-import { readSolePods } from './forecast/index.ts'
+import { readLeaderLeaseMs, readSolePods } from './forecast/index.ts'
 import type { Observed, Selection } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
 import { readScaling } from './scaled-to-zero.ts'
@@ -23,12 +23,13 @@ const NO_SERVICE = '-/-'
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
 export async function observe(live: LiveCluster, listing: Promise<Cluster>, selection?: Selection): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, answers, clues, scaling, solePods, frrConfigurations] = await Promise.all([
+  const [sessions, answers, clues, scaling, solePods, leaderLeaseMs, frrConfigurations] = await Promise.all([
     querySessions(live, cluster),
     queryMembers(live, cluster),
     evidenceAboutCluster(live, cluster),
     readScaling(live, cluster),
     readSolePods(live, cluster, selection),
+    readLeaderLeaseMs(live, cluster),
     readFrrConfigurations(live, cluster),
   ])
   return {
@@ -38,6 +39,7 @@ export async function observe(live: LiveCluster, listing: Promise<Cluster>, sele
     clues,
     scaling,
     solePods,
+    leaderLeaseMs,
     frrConfigurations,
     selection,
   }

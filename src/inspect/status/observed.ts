@@ -37,6 +37,8 @@ export interface Observed {
   readonly scaling?: Scaling
   /** By the key of a Service whose ready Pods are all on one node: one of these Pods. */
   readonly solePods?: ReadonlyMap<string, PodResource>
+  /** How long the Lease of the leading kube-controller-manager lasts. Read only if another one could take over. */
+  readonly leaderLeaseMs?: number
   /** Read only if frr-k8s runs without a BGPPeer. */
   readonly frrConfigurations?: readonly KubeObject[]
   /** Events and logs of MetalLB's Pods that do not run, and events of pending Services. They name the causes. */

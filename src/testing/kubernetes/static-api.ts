@@ -1,6 +1,7 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { parseLabelSelector } from '../../core/kubernetes/selector-text.ts'
 import { answer, status } from './scripted-api.ts'
 
 const PATH = /^\/apis?\/(?:[^/]+\/)?v1\w*\/(?:namespaces\/([^/]+)\/)?([^/]+)(?:\/(.+))?$/
@@ -21,14 +22,15 @@ export async function serveObjects(
     const refusal = refusals[`${request.method} ${plural}`]
     if (refusal !== undefined) return answer(response, refusal[0], status(refusal[0], '', refusal[1]))
     if (searchParams.has('watch')) return response.flushHeaders()
-    const [label, value] = searchParams.get('labelSelector')?.split('=') ?? []
+    const labels = parseLabelSelector(searchParams.get('labelSelector') ?? '')
+    if ('error' in labels) return answer(response, 400, status(400, 'BadRequest', labels.error))
     const onlyName = searchParams.get('fieldSelector')?.match(/^metadata\.name=(.*)/)?.[1]
     const items = objects.filter(
       ({ kind = '', metadata }) =>
         (onlyName === undefined || metadata.name === onlyName) &&
         [`${kind}s`, `${kind}es`].some(one => one.toLowerCase() === plural) &&
         (namespace === undefined || metadata.namespace === namespace) &&
-        (label === undefined || metadata.labels?.[label] === value),
+        labels.test(metadata.labels ?? {}),
     )
     if (name === undefined) return answer(response, 200, { metadata: { resourceVersion: '1' }, items })
     const found = items.find(({ metadata }) => metadata.name === name)

@@ -1,12 +1,16 @@
 /** Reads `metallbctl get failover`, cuts off the node that it names, and compares the outage with the forecast. */
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { pods } from '../../../src/api/index.ts'
 import type { FailoverRow } from '../../../src/inspect/status/index.ts'
 import { SERVICE_RANGE } from '../../../src/lab/index.ts'
 import {
   addressesOf,
+  apply,
   configure,
+  kube,
   kubectl,
   metallbctl,
   mustRunMetallbctl,
@@ -34,8 +38,9 @@ import {
 const SERVER = 'node1'
 const WORKER = 'node2'
 const HOSTNAME = 'kubernetes.io/hostname'
+const GUIDE = 'docs/guide/maintenance.md'
 const ENDLESS = 'until the node returns'
-/** An outage without an end is watched for this time. */
+/** An outage without an end is watched for at least this time. */
 const ENDLESS_S = 60
 /** With a dead node or Pod in use, so many connections in a row do not succeed. */
 const QUIET_S = 4
@@ -43,14 +48,30 @@ const QUIET_S = 4
 /** The CPU request is small, because the nodes share two cores. */
 const containers = [{ ...WEB_CONTAINER, resources: { requests: { cpu: '100m' } } }]
 
-/** One Pod, which begins on the node and may run elsewhere. */
-function singlePod(app: string, node: string): string {
-  const preference = { matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [node] }] }
-  const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } }
-  const tolerations = [
-    { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 20 },
-  ]
-  return workloadYaml('Deployment', app, { affinity, tolerations, containers })
+/** One Pod, which prefers the nodes in their order. It has no request, with which its time would not be known. */
+function singlePod(
+  app: string,
+  nodes: readonly string[],
+  { affinity = {}, ports = [], ...more }: Placement = {},
+): string {
+  const preferred = nodes.map((node, index) => ({
+    weight: 100 / (index + 1),
+    preference: { matchExpressions: [{ key: HOSTNAME, operator: 'In', values: [node] }] },
+  }))
+  return workloadYaml('Deployment', app, {
+    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred }, ...affinity },
+    tolerations: [
+      { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 20 },
+    ],
+    containers: [{ ...WEB_CONTAINER, resources: {}, ports }],
+    ...more,
+  })
+}
+
+interface Placement {
+  readonly affinity?: object
+  readonly ports?: readonly object[]
+  readonly nodeName?: string
 }
 
 function service(name: string, app: string, policy: 'Cluster' | 'Local', pool = 'lan', owner = WORKER): string {
@@ -66,8 +87,8 @@ const MANIFEST = [
   peerYaml('tor', router.address, 'password: secret'),
   workloadYaml('DaemonSet', 'workers', { nodeSelector: { worker: 'true' }, containers }),
   workloadYaml('DaemonSet', 'everywhere', { containers }),
-  singlePod('single', WORKER) + service('single', 'single', 'Cluster', 'lan', 'node3'),
-  singlePod('on-server', SERVER) + service('on-server', 'on-server', 'Cluster'),
+  singlePod('single', [WORKER]) + service('single', 'single', 'Cluster', 'lan', 'node3'),
+  singlePod('on-server', [SERVER]) + service('on-server', 'on-server', 'Cluster'),
   service('everywhere', 'everywhere', 'Cluster'),
   service('bound', 'workers', 'Local', 'bound'),
   service('routed', 'workers', 'Local', 'bgp'),
@@ -78,12 +99,80 @@ const MANIFEST = [
   ]),
 ].join('')
 
+const HOST_PORT = [{ containerPort: 8080, hostPort: 8099 }]
+const AWAY_FROM_OCCUPANT = {
+  podAntiAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: [
+      { topologyKey: HOSTNAME, labelSelector: { matchLabels: { app: 'occupant' } } },
+    ],
+  },
+}
+const onlyWorkers = `ipAddressPools: [workers], nodeSelectors: [{ matchLabels: { worker: 'true' } }]`
+const PREFERS_WORKER = { 'metallb.io/address-pool': 'lan', 'metallb.io/preferred-node': WORKER }
+/** Services whose outage depends on fields that the forecast does not model. */
+const NOT_MODELLED = [
+  workloadYaml('DaemonSet', 'occupant', {
+    nodeSelector: { occupied: 'true' },
+    containers: [{ ...WEB_CONTAINER, resources: {}, ports: HOST_PORT }],
+  }),
+  singlePod('averse', [WORKER], { affinity: AWAY_FROM_OCCUPANT }) + service('averse', 'averse', 'Cluster'),
+  singlePod('host-port', [WORKER], { ports: HOST_PORT }) + service('host-port', 'host-port', 'Cluster'),
+  singlePod('pinned', [WORKER], { nodeName: WORKER }) + service('pinned', 'pinned', 'Cluster'),
+  poolYaml('workers', '192.168.10.151/32') + resourceYaml('L2Advertisement', 'workers', onlyWorkers),
+  singlePod('stray', [WORKER, SERVER]) + service('stray', 'stray', 'Local', 'workers'),
+  serviceYaml('near', 'everywhere', { trafficDistribution: 'PreferSameNode' }, { annotations: PREFERS_WORKER }),
+].join('')
+
+/** A Service without a selector, whose endpoints are the Pods of `workers`. */
+async function applyByHand({ withNodes }: { withNodes: boolean }): Promise<void> {
+  const workers = await kube.list(pods, { namespace: 'default', labelSelector: 'app=workers' })
+  const endpoints = workers.map(({ spec, status }) => ({
+    addresses: [status!.podIP],
+    nodeName: withNodes ? spec!.nodeName : undefined,
+  }))
+  await apply(`
+apiVersion: v1
+kind: Service
+metadata: { name: by-hand, annotations: ${JSON.stringify(PREFERS_WORKER)} }
+spec: { type: LoadBalancer, ports: [{ port: 80 }] }
+---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: { name: by-hand, labels: { kubernetes.io/service-name: by-hand } }
+addressType: IPv4
+ports: [{ name: '', port: 8080 }]
+endpoints: ${JSON.stringify(endpoints)}`)
+}
+
+const RANGES = { loadBalancerSourceRanges: ['192.168.0.0/16'] }
+const SHARES = { annotations: { ...PREFERS_WORKER, 'metallb.io/allow-shared-ip': 'key' } }
+/** The node agents do not cover source ranges, and the Service `keeper` keeps the controller from removing its Pods. */
+const WITH_RANGES = [
+  serviceYaml('ranges', 'workers', RANGES, { annotations: PREFERS_WORKER }),
+  workloadYaml('DaemonSet', 'kept', { nodeSelector: { worker: 'true' }, containers }),
+  serviceYaml('keeper', 'kept', { internalTrafficPolicy: 'Local' }).replace('LoadBalancer', 'ClusterIP'),
+  serviceYaml('kept', 'kept', RANGES, { annotations: PREFERS_WORKER }),
+  serviceYaml('shared', 'kept', RANGES, SHARES),
+].join('')
+
+function setLocalPolicy(name: string): Promise<string> {
+  return kubectl('patch', `service/${name}`, '-n', 'default', '-p={"spec":{"externalTrafficPolicy":"Local"}}')
+}
+
+async function nodesOf(app: string): Promise<string[]> {
+  await kubectl('rollout', 'status', '--namespace=default', `deployment/${app}`)
+  const all = await kube.list(pods, { namespace: 'default', labelSelector: `app=${app}` })
+  return all.flatMap(({ metadata, spec }) => (metadata.deletionTimestamp ? [] : spec!.nodeName!)).sort()
+}
+
 const WITH_BFD =
   resourceYaml('BFDProfile', 'fast', { receiveInterval: 400, transmitInterval: 400 }) +
   peerYaml('tor', router.address, 'password: secret, bfdProfile: fast')
 
 /** By the name of a Service, or its beginning: which connections fail, and for how long. */
 type Expected = Readonly<Record<string, string>>
+/** By the name of a Service whose time the forecast does not know: the seconds that its outage really lasts. */
+type Real = Readonly<Record<string, number>>
 
 /** Waits until the set-up is in effect, and returns one row for each entry. */
 async function forecastFor(node: string, expected: Expected): Promise<FailoverRow[]> {
@@ -105,10 +194,9 @@ async function forecastFor(node: string, expected: Expected): Promise<FailoverRo
   })
 }
 
-function boundsOf({ seconds }: FailoverRow): { minS: number; maxS: number; watchedS: number } {
-  if (seconds === undefined) return { minS: ENDLESS_S - QUIET_S, maxS: Infinity, watchedS: ENDLESS_S }
+function boundsOf(seconds: number): { minS: number; maxS: number; watchedS: number } {
   const maxS = seconds * 1.2 + 2
-  return { minS: seconds / 3 - 2, maxS, watchedS: maxS + QUIET_S }
+  return { minS: seconds / 3 - 2, maxS, watchedS: seconds === Infinity ? ENDLESS_S : maxS + QUIET_S }
 }
 
 async function allNodesWork(): Promise<void> {
@@ -124,7 +212,7 @@ function setDetectionTime(time: string): Promise<string> {
 }
 
 /** All Services of `expected` share the cut. */
-async function compare(t: TestContext, node: string, expected: Expected): Promise<void> {
+async function compare(t: TestContext, node: string, expected: Expected, real: Real = {}): Promise<void> {
   await allNodesWork()
   const rows = await forecastFor(node, expected)
   const addresses = await Promise.all(rows.map(async ({ id }) => (await addressesOf(id.split('/')[1]!))[0]!))
@@ -136,8 +224,11 @@ async function compare(t: TestContext, node: string, expected: Expected): Promis
     assert.deepEqual(explained.failover, row)
   }
 
+  const secondsOf = ({ id, isUnknown, seconds = Infinity }: FailoverRow) =>
+    isUnknown ? real[id.split('/')[1]!]! : seconds
+  const watchedS = Math.max(...rows.map(row => boundsOf(secondsOf(row)).watchedS))
   const cutAt = Date.now()
-  const endAt = cutAt + 1000 * Math.max(...rows.map(row => boundsOf(row).watchedS))
+  const endAt = cutAt + 1000 * watchedS
   await faults.during('link-down', node, async () => {
     await sleep(endAt - Date.now())
     await until(() => fresh.knownUntil >= endAt, 'the last connections to end')
@@ -153,10 +244,10 @@ async function compare(t: TestContext, node: string, expected: Expected): Promis
     return { row, outageS, share, text }
   })
   for (const { row, outageS, share, text } of results) {
-    const { minS, maxS } = boundsOf(row)
-    assert.ok(outageS >= Math.max(0, minS) && outageS <= maxS, text)
+    const { minS, maxS } = boundsOf(secondsOf(row))
+    assert.ok(outageS >= Math.min(Math.max(0, minS), watchedS - QUIET_S) && outageS <= maxS, text)
     // A short outage has too few connections to show their share.
-    if (outageS > 10) assert.equal(share > 0.8 ? 'all' : 'some', row.fails, text)
+    if (outageS > 10 && !row.isUnknown) assert.equal(share > 0.8 ? 'all' : 'some', row.fails, text)
   }
 }
 
@@ -166,6 +257,7 @@ describe('the forecast for a dead node', () => {
   before(async () => {
     await install('native')
     await kubectl('label', 'nodes', '--overwrite', WORKER, 'node3', 'worker=true')
+    await kubectl('label', 'nodes', '--overwrite', SERVER, 'node3', 'occupied=true')
     // Linux skips a next hop whose ARP entry has failed, which would end the outage before the hold time, by chance.
     for (const { address, mac } of plan.nodes)
       await sh(router, `ip neighbor replace ${address} lladdr ${mac} dev eth0 nud permanent`)
@@ -174,14 +266,56 @@ describe('the forecast for a dead node', () => {
   })
   after(() => frr?.stop())
 
-  test('without high availability: both policies, default BGP timers, one allowed node, and a single Pod', t =>
-    compare(t, WORKER, {
+  test("after a drain with two workers, the guide's Pods are apart again, and other Pods are named", async t => {
+    await allNodesWork()
+    await kubectl('cordon', SERVER)
+    t.after(() => kubectl('uncordon', SERVER))
+    const [, deployment] = /## Keep the Pods apart.*?```yaml\n(.*?)```/s.exec(readFileSync(GUIDE, 'utf8'))!
+    const together = workloadYaml('Deployment', 'together', { containers }, { replicas: 2 })
+    await apply(
+      `${deployment}---${together}${service('web', 'web', 'Cluster')}${service('together', 'together', 'Cluster')}`,
+    )
+    t.after(() => kubectl('delete', 'deployments,services', '-n', 'default', 'web', 'together'))
+    assert.deepEqual(await nodesOf('web'), [WORKER, 'node3'])
+
+    await mustRunMetallbctl('drain', 'node3')
+    await kubectl('drain', 'node3', '--ignore-daemonsets', '--pod-selector=app in (web,together)')
+    assert.deepEqual(await nodesOf('together'), [WORKER, WORKER])
+    await kubectl('uncordon', 'node3')
+    await until(async () => (await nodesOf('web')).join() === `${WORKER},node3`, 'the Pods to be apart again')
+    await forecastFor(WORKER, { web: 'some, about 50 s' })
+    const printed = await mustRunMetallbctl('undrain', 'node3')
+    t.diagnostic(printed)
+    assert.match(printed, /Depending on one node.*\n {2}default\/together +2 Pods on node2\n/)
+    assert.doesNotMatch(printed, /default\/web +\d Pod/)
+    const [row] = await forecastFor(WORKER, { together: 'all, until its Pod runs elsewhere, at least 6 min' })
+    assert.match(row!.fix!, /^spread its Pods to another node/)
+
+    await kubectl('rollout', 'restart', '--namespace=default', 'deployment/web')
+    assert.deepEqual(await nodesOf('web'), [WORKER, 'node3'])
+  })
+
+  test('without high availability: both policies, BGP, one allowed node, single Pods, unknown fields', async t => {
+    await configure(NOT_MODELLED)
+    t.after(() => kubectl('delete', 'deployments,services', '-n', 'default', 'averse', 'host-port', 'pinned', 'stray'))
+    await applyByHand({ withNodes: true })
+    const atBest = 'all, until its Pod runs elsewhere, at least 70 s'
+    const expected = {
       local: 'all, about 4 s',
       cluster: 'some, about 50 s',
       routed: 'some, about 90 s',
       bound: `all, ${ENDLESS}`,
       single: 'all, until its Pod runs elsewhere, about 70 s',
-    }))
+      pinned: `all, ${ENDLESS}`,
+      averse: atBest,
+      'host-port': atBest,
+      stray: atBest,
+      'by-hand': 'all, at least 4 s',
+      near: 'all, at least 4 s',
+    }
+    const real = { averse: Infinity, 'host-port': Infinity, stray: Infinity, 'by-hand': Infinity, near: 4 }
+    await compare(t, WORKER, expected, real)
+  })
 
   test('Pods on the only server', t =>
     compare(t, SERVER, { 'on-server': `all, ${ENDLESS}`, everywhere: `some, ${ENDLESS}` }))
@@ -203,11 +337,39 @@ describe('the forecast for a dead node', () => {
     await compare(t, WORKER, { cluster: 'some, about 2 s' })
   })
 
-  test('high availability: both policies, and BFD', async t => {
+  test('high availability: both policies, BFD, and Services that the node agents do not cover', async t => {
     await applyComponent('high-availability')
     await configure(WITH_BFD)
     await until(async () => (await frr.countBfdUp()) === plan.nodes.length, 'BFD to be up')
-    await compare(t, WORKER, { local: 'all, about 1 s', cluster: 'all, about 1 s', routed: 'some, about 1 s' })
+    await apply(WITH_RANGES)
+    await addressesOf('shared')
+    await apply(serviceYaml('sharer', 'kept', {}, SHARES).replace('port: 80', 'port: 81'))
+    assert.deepEqual(await addressesOf('sharer'), await addressesOf('shared'))
+    await applyByHand({ withNodes: false })
+    const expected = {
+      local: 'all, about 1 s',
+      cluster: 'all, about 1 s',
+      routed: 'some, about 1 s',
+      ranges: 'some, about 6 s',
+      kept: 'some, about 50 s',
+      shared: 'some, about 50 s',
+      'by-hand': 'all, not known',
+    }
+    await compare(t, WORKER, expected, { 'by-hand': Infinity })
+  })
+
+  test('policy Local is advised where it helps, and not where it costs a shared address', async t => {
+    await allNodesWork()
+    const [alone, shared] = await forecastFor(WORKER, { kept: 'some, about 50 s', shared: 'some, about 50 s' })
+    assert.match(alone!.fix!, /^set externalTrafficPolicy: Local \(price: /)
+    assert.equal(shared!.fix, undefined)
+    await setLocalPolicy('kept')
+    await compare(t, WORKER, { kept: 'all, about 1 s' })
+
+    const [address] = await addressesOf('shared')
+    await setLocalPolicy('shared')
+    const status = () => kubectl('get', 'service/shared', '-n', 'default', '-o=jsonpath={.status.loadBalancer}')
+    await until(async () => !(await status()).includes(address!), 'the Service to lose its shared address')
   })
 
   test('high availability and a port of UDP', async t => {

@@ -55,6 +55,17 @@ test('what moves is printed once, and each thing that is waited for', async () =
   ])
 })
 
+test('the Services that depend on one node are printed at the end, with advice if one has Pods to spread', async () => {
+  const textWith = async (pods: number) => {
+    const done = { ...step('done'), moves: [], onOneNode: [{ service: 'default/web', node: 'n2', pods }] }
+    return (await waitThrough([done])).text
+  }
+  const title = 'Depending on one node, which has all ready Pods: 1 Service\n'
+  const advice = "To spread Pods, see 'metallbctl docs maintenance keep-the-pods-apart'.\n"
+  assert.equal(await textWith(1), `${title}  default/web  1 Pod on n2\n`)
+  assert.equal(await textWith(2), `${title}  default/web  2 Pods on n2\n${advice}`)
+})
+
 test('the wait ends at the timeout', async () => {
   const { kind, elapsedMs } = await waitThrough([step('waiting')])
   assert.deepEqual([kind, elapsedMs], ['waiting', 10_000])

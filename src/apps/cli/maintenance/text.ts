@@ -1,6 +1,7 @@
 /** Prints what `drain`, `undrain`, `move` and `spread` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/text/controls.ts'
+import { seeDocs } from '../../../core/text/manual.ts'
 import { counted, shortList } from '../../../core/text/words.ts'
 import type { Move, Progress, RouteChange } from '../../../inspect/maintenance/index.ts'
 
@@ -18,6 +19,7 @@ export function progressPrinter(print: (text: string) => void): (progress: Progr
     const open = (progress.connections ?? []).map(one => [one.services.join(', '), one.address, String(one.count)])
     if (!hasShownConnections) print(section('Connections that still pass through the node', open))
     hasShownConnections ||= open.length > 0
+    if (isLast) print(onOneNodeText(progress))
     const { kind, message } = progress.outcome
     if (!isLast && kind === 'waiting' && message !== previous) print(`waiting for ${escapeControls(message)}\n`)
     previous = message
@@ -41,6 +43,13 @@ export function changesText({ moves, stays, routes }: Omit<Progress, 'outcome'>)
     section(`BGP, still in use because no other node has a better one: ${counted(inUse.length, 'route')}`, inUse),
     section(`BGP, without GRACEFUL_SHUTDOWN: ${counted(restored.length, 'route')}`, restored),
   ].join('')
+}
+
+function onOneNodeText({ onOneNode = [] }: Progress): string {
+  const rows = onOneNode.map(({ service, node, pods }) => [service, `${counted(pods, 'Pod')} on ${node}`])
+  const list = section(`Depending on one node, which has all ready Pods: ${counted(rows.length, 'Service')}`, rows)
+  const canSpread = onOneNode.some(({ pods }) => pods > 1)
+  return canSpread ? `${list}To spread Pods, ${seeDocs('docs/guide/maintenance.md#keep-the-pods-apart')}.\n` : list
 }
 
 /** `2 Services to node2, 1 Service to node3`. */

@@ -77,7 +77,7 @@ function planAddress(
   { service, address, endpoints, budget }: ServiceAddress,
   { location, isStale }: DetourInput,
 ): DetourPlan {
-  const ports = portsOf(service).filter(({ protocol }) => protocol !== 'sctp')
+  const ports = portsOf(service).filter(isCovered)
   // A dead endpoint counts also when it is no longer ready, because kube-proxy follows that only a moment later.
   const dead = endpoints.filter(({ isDead }) => isDead)
   const ready = endpoints.filter(({ isReady }) => isReady)
@@ -95,8 +95,8 @@ function planAddress(
       }))
       .filter(detour => detour.dead.length > 0)
 
-  const mayChoose = !isStale && isChosenAtRandom(service) && targets.length <= MAX_TARGETS
-  if (mayChoose && ports.length * (dead.length + targets.length) <= budget)
+  const mayChoose = !isStale && whyNotOurChoice(service, targets.length) === undefined
+  if (mayChoose && isWithinBudget(ports.length, dead.length, targets.length, budget))
     return { detours: detoursOf(servedBy(targets, ports), targets), warnings: [] }
 
   // The fallback drops packets to dead Pods, so that kube-proxy chooses again. That helps only if there is a live Pod
@@ -120,16 +120,32 @@ function budgetWarning({ metadata }: ServiceResource, covered: number, all: numb
 }
 
 /**
- * Whether kube-proxy only chooses a random endpoint for the Service and masquerades. Our rules can replace no more than
- * that.
+ * Why the first packet of a new connection may still go to a dead Pod of the Service. Undefined if it goes to a living
+ * one on every port. The numbers are those of the Pods. The text follows "the Service has".
  */
-function isChosenAtRandom({ spec = {}, status }: ServiceResource): boolean {
-  return (
-    spec.externalTrafficPolicy !== 'Local' &&
-    spec.sessionAffinity !== 'ClientIP' &&
-    !spec.loadBalancerSourceRanges?.length &&
-    !status?.loadBalancer?.ingress?.some(({ ipMode }) => ipMode === 'Proxy')
-  )
+export function whyNotRedirected(service: ServiceResource, dead: number, living: number): string | undefined {
+  const ports = portsOf(service)
+  if (!ports.every(isCovered)) return 'a port of SCTP'
+  const addresses = service.status?.loadBalancer?.ingress?.length ?? 1
+  const fits = isWithinBudget(ports.length, dead, living, SERVICE_BUDGET / addresses)
+  return whyNotOurChoice(service, living) ?? (fits ? undefined : 'too many combinations of address, port and Pod')
+}
+
+/** Our rules choose a random endpoint and masquerade. They can replace kube-proxy's only where those do no more. */
+function whyNotOurChoice({ spec = {}, status }: ServiceResource, targets: number): string | undefined {
+  if (spec.externalTrafficPolicy === 'Local') return 'externalTrafficPolicy Local'
+  if (spec.sessionAffinity === 'ClientIP') return 'sessionAffinity'
+  if (spec.loadBalancerSourceRanges?.length) return 'loadBalancerSourceRanges'
+  if (status?.loadBalancer?.ingress?.some(({ ipMode }) => ipMode === 'Proxy')) return 'ipMode Proxy'
+  return targets > MAX_TARGETS ? `more than ${MAX_TARGETS} other Pods` : undefined
+}
+
+function isWithinBudget(ports: number, dead: number, targets: number, budget: number): boolean {
+  return ports * (dead + targets) <= budget
+}
+
+function isCovered({ protocol }: { readonly protocol: string }): boolean {
+  return protocol !== 'sctp'
 }
 
 function endpointsOf(slice: EndpointSliceResource, deadNodes: ReadonlySet<string>): Endpoint[] {

@@ -1,1 +1,2 @@
 export { AvoidDeadNodes } from './controller.ts'
+export { whyNotRedirected } from './detours.ts'

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type PodResource, pods } from '../../../api/kubernetes/index.ts'
+import { minorityOf } from '../../../core/announcement/index.ts'
 import { FakeKube } from '../../../testing/kubernetes/fake-kube.ts'
-import { Majority, minorityOf, seenOf } from './majority.ts'
+import { Majority, seenOf } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 
 const CASES: [expected: string, seen: string, verdict: ReturnType<typeof minorityOf>][] = [

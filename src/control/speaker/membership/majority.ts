@@ -1,19 +1,8 @@
 /** The majority rule: a node that reaches only a minority of the speakers announces nothing by layer 2. */
 import type { PodResource } from '../../../api/kubernetes/index.ts'
-import type { Minority } from '../../../core/announcement/index.ts'
+import { type Minority, minorityOf } from '../../../core/announcement/index.ts'
 import type { Informer, Logger } from '../../../ports/index.ts'
 import type { MemberStatus } from './member-status.ts'
-
-/**
- * Returns undefined if this node reaches a majority. On an even split, the half with the lowest node name continues.
- * Names are compared as strings.
- */
-export function minorityOf(expected: Iterable<string>, seen: ReadonlySet<string>): Minority | undefined {
-  const all = [...new Set([...expected, ...seen])].sort()
-  const twice = 2 * seen.size
-  if (twice > all.length || (twice === all.length && seen.has(all[0]!))) return undefined
-  return { seen: seen.size, expected: all.length }
-}
 
 /**
  * Nodes that this one reaches, itself included. A silent node does not count even if nobody confirms that, so in doubt

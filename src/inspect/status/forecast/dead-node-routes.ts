@@ -11,6 +11,12 @@ import type { SessionRow } from '../routers.ts'
 
 const FRR_DEFAULT_HOLD_MS = 180_000
 const ADVISED_HOLD_MS = 9000
+const SHORT_HOLD_TIME: TimerChange = {
+  text: `set holdTime: ${ADVISED_HOLD_MS / 1000}s`,
+  price: 'a speaker that stalls for that long loses its routes',
+  ms: ADVISED_HOLD_MS,
+}
+const BFD_PRICE = 'a node that stalls for a moment loses its routes'
 const DEFAULT_PROFILE: BfdProfile = { name: '', echoMode: false, passiveMode: false }
 
 /** What is known about the established sessions of one BGPPeer. */
@@ -23,13 +29,21 @@ interface Peering {
   readonly defaultHoldMs: number
 }
 
+/** A change of a BGPPeer or its router. */
+export interface TimerChange {
+  readonly text: string
+  readonly price?: string
+  /** How long the router keeps the routes afterwards. */
+  readonly ms: number
+}
+
 /** How long one router keeps the routes. */
 export interface Retention {
   /** Infinity if there is no limit. */
   readonly ms: number
   /** The same in words, with the timer that decides. */
   readonly duration: string
-  readonly remedies: readonly string[]
+  readonly remedies: readonly TimerChange[]
 }
 
 export interface Router extends Retention {
@@ -66,7 +80,7 @@ export function routersOf({ cluster, answers }: Observed, rows: readonly Session
 /** One sentence for all routers with the same timers. */
 export function deadNodeRoutes(observed: Observed, rows: readonly SessionRow[]): string[] {
   const byText = groupBy(routersOf(observed, rows), ({ duration, remedies }) =>
-    remedies.length === 0 ? duration : `${duration}; to shorten that, ${remedies.join(' or ')}`,
+    remedies.length === 0 ? duration : `${duration}; to shorten that, ${remedies.map(({ text }) => text).join(' or ')}`,
   )
   return Array.from(byText, ([text, group]) => `${keepRoutes(group)} ${text}`)
 }
@@ -85,12 +99,16 @@ function byBfd({ profile, timers }: Peering): Retention {
     const ms = Math.max(...times)
     return { ms, duration: `for up to ${ms / 1000} s (BFD)`, remedies: [] }
   }
-  const { multiplier, transmitMs } = bfdSettingsOf(profile ?? DEFAULT_PROFILE)
-  return { ms: multiplier * transmitMs, duration: 'until BFD notices', remedies: [] }
+  return { ms: detectionMsOf(profile), duration: 'until BFD notices', remedies: [] }
+}
+
+function detectionMsOf(profile = DEFAULT_PROFILE): number {
+  const { multiplier, transmitMs } = bfdSettingsOf(profile)
+  return multiplier * transmitMs
 }
 
 /** The lower offer becomes the hold time, so ours is a bound. 0 turns the timer off (RFC 4271 section 4.2). */
-function byHoldTime({ peer, sessions, timers, defaultHoldMs }: Peering): Retention {
+function byHoldTime({ peer, profile, sessions, timers, defaultHoldMs }: Peering): Retention {
   const negotiated = timers.flatMap(({ holdMs }) => holdMs ?? [])
   const times = negotiated.length > 0 ? negotiated : [peer.holdMs ?? defaultHoldMs]
   const source = negotiated.length > 0 ? 'negotiated' : peer.holdMs === undefined ? 'default' : 'configured'
@@ -104,8 +122,8 @@ function byHoldTime({ peer, sessions, timers, defaultHoldMs }: Peering): Retenti
       ? `without a limit (${source} hold time of 0, ${bfd})`
       : `for up to ${holdMs / 1000} s (${source} hold time, ${bfd})`,
     remedies: [
-      ...(isOff || holdMs > ADVISED_HOLD_MS ? [`set holdTime: ${ADVISED_HOLD_MS / 1000}s`] : []),
-      peer.bfdProfile ? 'enable BFD on the router' : 'use BFD',
+      ...(isOff || holdMs > ADVISED_HOLD_MS ? [SHORT_HOLD_TIME] : []),
+      { text: peer.bfdProfile ? 'enable BFD on the router' : 'use BFD', price: BFD_PRICE, ms: detectionMsOf(profile) },
     ],
   }
 }
@@ -117,6 +135,9 @@ function withGracefulRestart(detection: Retention, peer: ConfiguredPeer): Retent
   return {
     ms: detection.ms + seconds * 1000,
     duration: `${detection.duration}, and graceful restart can add ${seconds} s or more`,
-    remedies: [...detection.remedies, 'turn off enableGracefulRestart'],
+    remedies: [
+      ...detection.remedies.map(remedy => ({ ...remedy, ms: remedy.ms + seconds * 1000 })),
+      { text: 'turn off enableGracefulRestart', price: 'a speaker that restarts loses its routes', ms: detection.ms },
+    ],
   }
 }

@@ -1,31 +1,18 @@
-/** What the outages depend on: first the facts about the cluster, and then those about one Service. */
-import { type NodeResource, removalDelayMsOf } from '../../../api/index.ts'
+/** What the outages depend on, as plain values: advice is tried on a changed copy of them. */
+import { type NodeResource, type PodResource, removalDelayMsOf, type ServiceResource } from '../../../api/index.ts'
 import { stateOf } from '../../../control/shared/config/index.ts'
-import {
-  type Admitted,
-  admit,
-  advertisementsOf,
-  type ClusterState,
-  eligibleNodes,
-  possibleOwners,
-  sharersOf,
-  type WaitReason,
-  whyWaitOutPause,
-} from '../../../core/announcement/index.ts'
-import { type BgpAdvertisement, type Config, parseDuration } from '../../../core/config/index.ts'
-import { objectKey } from '../../../core/kubernetes/object.ts'
+import { type ClusterState, eligibleNodes, minorityOf } from '../../../core/announcement/index.ts'
+import { parseDuration } from '../../../core/config/index.ts'
+import type { Service } from '../../../core/kubernetes/service.ts'
 import { DEFAULT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
-import { clusterStateOf, type ExplainOptions, whyDown, whyIdle, withViews } from '../../explain/index.ts'
-import { type Cluster, containerOf, isFlagOn, podsOf, settingOf } from '../../source/index.ts'
+import { membersOf, whyDown, whyIdle } from '../../explain/index.ts'
+import { containerOf, isFlagOn, podsOf, settingOf } from '../../source/index.ts'
 import { blockedChecks } from '../firewall.ts'
 import type { Observed } from '../observed.ts'
 import { type Protection, protectionsOf } from '../protections.ts'
-import type { SessionRow } from '../routers.ts'
-import { parsedService } from '../services.ts'
-import { type Router, routersOf } from './dead-node-routes.ts'
-import { type ReadyEndpoints, readyEndpointsOf } from './pods.ts'
-
-const SERVER_LABEL = 'node-role.kubernetes.io/control-plane'
+import { type Servers, serversOf } from './control-plane.ts'
+import type { Router } from './dead-node-routes.ts'
+import type { ReadyEndpoints } from './pods.ts'
 
 /** How soon the speakers take a silent node for dead. */
 export interface Detection {
@@ -36,114 +23,91 @@ export interface Detection {
   readonly unknown?: string
 }
 
-/** One load balancer Service. */
-export interface ServiceFacts {
-  readonly key: string
-  readonly isLocal: boolean
-  readonly hasAffinity: boolean
-  readonly ignoresReadiness: boolean
-  readonly endpoints: ReadyEndpoints
-  /** The nodes that may announce it by layer 2, wherever its Pods are. */
-  readonly layer2: ReadonlySet<string>
-  /** Why its address would stay with the first of these nodes until a pause is ruled out. The others may take it. */
-  readonly whyWaitOutPause: (nodes: readonly string[]) => WaitReason | undefined
-  /** The same for BGP, each with the router that keeps its routes longest. */
-  readonly bgp: ReadonlyMap<string, Router>
-}
-
-export class Facts {
-  readonly observed: Observed
-  readonly protections: ReadonlyMap<string, Protection>
+/** The cluster. */
+export interface Facts {
+  /** By the name of the option. */
+  readonly protections: Readonly<Record<string, Protection['state']>>
   readonly detection: Detection
   readonly hasMemberlist: boolean
   /** False if a speaker has found a data plane on which the node agent cannot avoid dead nodes. */
   readonly hasNetfilter: boolean
-  /** With `--require-majority`, one of two speakers is no majority. */
-  readonly losesMajority: boolean
+  readonly keepsConnections: (node: string) => boolean
+  /** The nodes without which the other speakers lack the majority that `--require-majority` demands. */
+  readonly neededForMajority: readonly string[]
+  /** The nodes whose speaker does not work. */
+  readonly absentSpeakers: readonly string[]
   /** `--endpoint-removal-delay`. */
   readonly removalDelayMs: number
   /** The nodes of the working controllers. */
   readonly controllers: readonly (string | undefined)[]
-  /** The nodes that run the control plane. Undefined if nothing says where it runs. */
-  readonly servers: ReadonlySet<string> | undefined
+  /** Undefined if nothing says where the control plane runs. */
+  readonly servers: Servers | undefined
+  readonly leaderLeaseMs: number | undefined
+  /** The nodes that take new Pods. */
+  readonly schedulable: readonly NodeResource[]
   /** Those that have a speaker, and are not excluded from load balancing. */
   readonly eligibleNodes: ReadonlySet<string>
-  readonly services: ReadonlyMap<string, Cluster['services'][number]>
-  readonly #state: ClusterState
-  /** The one that keeps routes longest comes first. */
-  readonly #routers: readonly Router[]
-  /** By the names of the advertisements, which most Services have in common. */
-  readonly #bgpNodes = new Map<string, ServiceFacts['bgp']>()
+}
 
-  constructor(observed: Observed, config: Config, sessions: readonly SessionRow[], options: ExplainOptions) {
-    const { cluster, answers } = observed
-    const speakers = podsOf('speaker', cluster.pods)
-    const controllerState = cluster.configurationStates?.find(({ metadata }) => metadata.name === stateOf('').name)
-    this.observed = observed
-    this.protections = new Map(protectionsOf(observed).map(protection => [protection.name, protection]))
-    this.detection = detectionOf(observed)
-    this.hasMemberlist = hasMemberlist(observed)
-    this.hasNetfilter = !answers?.views.some(({ learned }) =>
-      ['ipvs', 'replaced'].includes(learned?.dataPlane.kind ?? ''),
-    )
-    this.losesMajority = speakers.length === 2 && isFlagOn(speakers[0], 'require-majority')
-    this.removalDelayMs = controllerState === undefined ? 0 : removalDelayMsOf(controllerState)
-    this.controllers = podsOf('controller', cluster.pods)
+/** One load balancer Service. */
+export interface ServiceFacts {
+  readonly resource: ServiceResource
+  readonly isLocal: boolean
+  readonly ignoresReadiness: boolean
+  /** What may steer its traffic, and is not modelled. */
+  readonly unknowns: readonly string[]
+  readonly endpoints: ReadyEndpoints
+  /** One of its Pods, if all are on one node and it was read. */
+  readonly pod: PodResource | undefined
+  /** The nodes that announce it now. */
+  readonly announcers: Readonly<Record<'layer2' | 'bgp', readonly string[]>>
+  /** The nodes that may announce it by layer 2, wherever its Pods are. */
+  readonly layer2: ReadonlySet<string>
+  /** The same for BGP, each with the routers that get its routes. */
+  readonly bgp: ReadonlyMap<string, readonly Router[]>
+  /** All Services on its addresses, itself included. */
+  readonly sharers: readonly Service[]
+  /** The UIDs of all Pods that fast endpoint removal would mark if the node died. */
+  readonly removedPods: (node: string) => ReadonlySet<string>
+  /** Whether all sharers keep their addresses, and can be judged one by one, if the Service is edited in this way. */
+  readonly allowsEdit: (edited: ServiceResource) => boolean
+}
+
+export function factsOf(observed: Observed, state: ClusterState): Facts {
+  const { cluster, answers, leaderLeaseMs } = observed
+  const controllerState = cluster.configurationStates?.find(({ metadata }) => metadata.name === stateOf('').name)
+  return {
+    protections: Object.fromEntries(protectionsOf(observed).map(({ name, state }) => [name, state])),
+    detection: detectionOf(observed),
+    hasMemberlist: hasMemberlist(observed),
+    hasNetfilter: !answers?.views.some(({ learned }) => ['ipvs', 'replaced'].includes(learned?.dataPlane.kind ?? '')),
+    keepsConnections: node => state.reports?.get(node)?.keepsConnections === true,
+    neededForMajority: neededForMajority(observed),
+    absentSpeakers: [...membersOf(cluster).absent.keys()].sort(),
+    removalDelayMs: controllerState === undefined ? 0 : removalDelayMsOf(controllerState),
+    controllers: podsOf('controller', cluster.pods)
       .filter(pod => whyIdle(pod) === undefined)
-      .map(({ spec }) => spec?.nodeName)
-    this.servers = serversOf(cluster)
-    this.services = new Map(cluster.services.map(service => [objectKey(service.metadata), service]))
-    // Who may announce does not depend on endpoints here, and parsing those would take long.
-    const state = clusterStateOf(
-      { ...cluster, endpointSlices: [] },
-      config,
-      cluster.services.map(parsedService),
-      options,
-    )
-    this.#state = withViews(state, answers?.views ?? [])
-    this.eligibleNodes = eligibleNodes(this.#state)
-    this.#routers = routersOf(observed, sessions).sort((a, b) => (a.ms > b.ms ? -1 : 1))
+      .map(({ spec }) => spec?.nodeName),
+    servers: serversOf(cluster),
+    leaderLeaseMs,
+    schedulable: (cluster.snapshot.nodes ?? []).filter(takesPods),
+    eligibleNodes: eligibleNodes(state),
   }
+}
 
-  /** Undefined unless the Service has an address of a pool. */
-  about(key: string): ServiceFacts | undefined {
-    const resource = this.services.get(key)
-    const admitted = resource && admit(parsedService(resource), this.#state.config)
-    if (admitted === undefined || !('pool' in admitted)) return undefined
-    return {
-      key,
-      isLocal: admitted.service.localTrafficPolicy,
-      hasAffinity: admitted.service.hasAffinity === true,
-      ignoresReadiness: resource?.spec?.publishNotReadyAddresses === true,
-      endpoints: readyEndpointsOf(key, this.observed.cluster.endpointSlices),
-      layer2: possibleOwners(admitted, this.#state),
-      whyWaitOutPause: nodes =>
-        whyWaitOutPause({
-          services: sharersOf(admitted, this.#state).map(({ service }) => service),
-          nodes,
-          reportOf: node => this.#state.reports?.get(node),
-        }),
-      bgp: this.#bgpNodesOf(admitted),
-    }
-  }
+/** Kubernetes taints a node that is short of memory or disk space. */
+function takesPods(node: NodeResource): boolean {
+  const isUnfit = node.spec?.taints?.some(({ key }) => key.startsWith('node.kubernetes.io/'))
+  return !isUnfit && !node.spec?.unschedulable && whyDown(node) === undefined
+}
 
-  #bgpNodesOf(admitted: Admitted): ServiceFacts['bgp'] {
-    const ads = advertisementsOf(admitted, this.#state.config.bgp?.advertisements ?? [])
-    const names = ads.map(({ name }) => name).join()
-    if (!this.#bgpNodes.has(names)) this.#bgpNodes.set(names, this.#routersByNode(ads))
-    return this.#bgpNodes.get(names)!
-  }
-
-  #routersByNode(ads: readonly BgpAdvertisement[]): ServiceFacts['bgp'] {
-    const routers = new Map<string, Router>()
-    for (const node of this.eligibleNodes) {
-      const getsRoutes = ({ name, nodes }: Router) =>
-        nodes.has(node) && ads.some(ad => ad.nodes.has(node) && (ad.peers === 'all' || ad.peers.has(name)))
-      const slowest = this.#routers.find(getsRoutes)
-      if (slowest !== undefined) routers.set(node, slowest)
-    }
-    return routers
-  }
+/** By the speakers' own rule. The Pod of a node that is down is still shown as running, and keeps its vote. */
+function neededForMajority({ cluster }: Observed): string[] {
+  const speakers = podsOf('speaker', cluster.pods)
+  if (!isFlagOn(speakers[0], 'require-majority')) return []
+  const voters = speakers.flatMap(({ spec, status }) => (status?.phase === 'Running' && spec?.nodeName) || [])
+  const working = [...(membersOf(cluster).nodes ?? [])]
+  return working.filter(dead => minorityOf(voters, new Set(working.filter(node => node !== dead))) !== undefined)
 }
 
 /** The speakers know it best. If none has answered, their Pod may show it. */
@@ -167,16 +131,4 @@ function detectionOf(observed: Observed): Detection {
     settingOf(pod, 'heartbeat-port', 'METALLB_HEARTBEAT_PORT') === '0' ||
     blockedChecks(observed).some(({ check }) => check === 'heartbeats')
   return lacksHeartbeats ? { ...time, unknown: 'speakers get no heartbeats, so memberlist decides' } : time
-}
-
-/** Not every distribution labels its servers, but the endpoints of the Service `kubernetes` are the API servers. */
-function serversOf(cluster: Cluster): Set<string> | undefined {
-  const endpoints = [...readyEndpointsOf('default/kubernetes', cluster.endpointSlices).values()].flat()
-  const apiAddresses = endpoints.flatMap(({ addresses = [] }) => addresses)
-  const isServer = ({ metadata, status }: NodeResource) =>
-    metadata.labels?.[SERVER_LABEL] !== undefined ||
-    status?.addresses?.some(({ address }) => apiAddresses.includes(address))
-  const servers = (cluster.snapshot.nodes ?? []).filter(node => isServer(node) && whyDown(node) === undefined)
-  if (servers.length === 0 && apiAddresses.length === 0) return undefined
-  return new Set(servers.map(({ metadata }) => metadata.name))
 }

@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
-import type { PodResource } from '../../../api/index.ts'
+import type { PodResource, ServiceResource } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/kubernetes/object.ts'
 import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import type { Learned, ServiceView } from '../../../speaker-api/index.ts'
 import {
   announcement,
+  service as bareService,
   object,
   peer,
   pod,
   pool,
-  service,
   withMetadata,
 } from '../../../testing/kubernetes/cluster-objects.ts'
+import { previewChange } from '../../plan/index.ts'
 import { type Cluster, clusterOf } from '../../source/index.ts'
 import { type Forecast, forecastOf, rowsOf } from '../index.ts'
-import { readSolePods } from './pods.ts'
 
 const namespace = 'metallb-system'
 const SERVER = 'node-role.kubernetes.io/control-plane'
@@ -48,12 +48,19 @@ interface SetUp {
   readonly memberlist?: false
   readonly learned?: Partial<Learned>
   readonly isQueried?: false
-  readonly solePod?: { readonly owner?: string; readonly spec?: object } | 'unread'
+  readonly solePod?: { readonly owner?: string; readonly spec?: object; readonly metadata?: object } | 'unread'
+  readonly leaseMs?: number | 'unread'
+  /** The nodes that are not ready. Those among `servers` have the label. */
+  readonly down?: string[]
+  readonly pool?: KubeObject
   readonly more?: KubeObject[]
   readonly cluster?: Partial<Cluster>
 }
 
 const addressOf = (node: string) => `198.51.100.${node.slice(1)}`
+
+const service = (name: string, ip?: string, spec?: object) =>
+  bareService(name, ip, { selector: { app: name }, ...spec })
 
 function sliceOf(name: string, endpoints: object[]): KubeObject {
   const metadata = { name, labels: { 'kubernetes.io/service-name': name } }
@@ -61,8 +68,10 @@ function sliceOf(name: string, endpoints: object[]): KubeObject {
 }
 
 function podsOn(name: string, nodes: string[]): KubeObject {
-  const targetOf = (node: string) => ({ kind: 'Pod', name: `web-${node}`, uid: `web-${node}` })
-  const endpoints = nodes.map(node => ({ addresses: ['10.0.0.1'], nodeName: node, targetRef: targetOf(node) }))
+  const endpoints = nodes.map((node, index) => {
+    const pod = nodes.indexOf(node) === index ? `web-${node}` : `web-${node}-${index}`
+    return { addresses: ['10.0.0.1'], nodeName: node, targetRef: { kind: 'Pod', name: pod, uid: pod } }
+  })
   return sliceOf(name, endpoints)
 }
 
@@ -74,18 +83,22 @@ function stateOf(name: string, annotations: Record<string, string>, labels = {})
   return object('metallb.io/v1beta1', 'ConfigurationState', { name, labels, annotations })
 }
 
-function nodeObjects(name: string, { speaker, agents, memberlist, excluded }: SetUp): KubeObject[] {
-  const status = { addresses: [{ type: 'InternalIP', address: addressOf(name) }] }
+function nodeObjects(name: string, { speaker, agents, memberlist, excluded, down, servers }: SetUp): KubeObject[] {
+  const isDown = down?.includes(name)
+  const status = {
+    addresses: [{ type: 'InternalIP', address: addressOf(name) }],
+    conditions: isDown ? [NOT_READY] : [],
+  }
+  const labels = {
+    name,
+    ...(excluded?.includes(name) && { [EXCLUDE_LABEL]: '' }),
+    ...(isDown && servers?.includes(name) && { [SERVER]: '' }),
+  }
   const env = memberlist === false ? [] : [{ name: 'METALLB_ML_LABELS', value: 'component=speaker' }]
   const problems = agents === 'ipvs' ? [{ feature: 'avoidDeadNodes', code: 'ipvs', message: 'IPVS' }] : []
   const report = { 'metallb.io/node-agent-problems': JSON.stringify(problems) }
   return [
-    object(
-      'v1',
-      'Node',
-      { name, labels: { name, ...(excluded?.includes(name) && { [EXCLUDE_LABEL]: '' }) } },
-      { status },
-    ),
+    object('v1', 'Node', { name, labels }, { status }),
     daemon('speaker', name, speaker, env),
     ...(agents ? [daemon('return-path', name, ['--avoid-dead-nodes-port=7949', '--keep-connections-port=7948'])] : []),
     stateOf(`speaker-${name}`, agents === 'nothing' ? {} : report, { 'metallb.io/node-name': name }),
@@ -115,13 +128,13 @@ function announcing({ bgp, allowed, nodes = NODES }: SetUp): KubeObject[] {
 
 function clusterWith(setUp: SetUp): Cluster {
   const { nodes = NODES, servers = ['n1'], pods = ['n2', 'n3'], controllers = ['n1'], annotations, more = [] } = setUp
-  const apiServers = servers.map(node => ({ addresses: [addressOf(node)] }))
+  const apiServers = servers.filter(node => !setUp.down?.includes(node)).map(node => ({ addresses: [addressOf(node)] }))
   const objects = [
     ...nodes.flatMap(name => nodeObjects(name, setUp)),
     ...controllers.map(node => daemon('controller', node, setUp.controller)),
     stateOf('controller', { 'metallb.io/endpoint-removal-delay-ms': String(setUp.removalDelayMs ?? 0) }),
     sliceOf('kubernetes', apiServers),
-    pool('lan', ['192.0.2.0/24']),
+    setUp.pool ?? pool('lan', ['192.0.2.0/24']),
     withMetadata(service('web', '192.0.2.10', setUp.spec), { annotations }),
     podsOn('web', pods),
     ...announcing(setUp),
@@ -132,15 +145,19 @@ function clusterWith(setUp: SetUp): Cluster {
 
 function solePodsOf({ solePod = {}, pods = [] }: SetUp): Map<string, PodResource> {
   if (solePod === 'unread') return new Map()
-  const { owner = 'ReplicaSet', spec } = solePod
+  const { owner = 'ReplicaSet', spec, metadata } = solePod
   const ownerReferences = owner ? [{ apiVersion: 'apps/v1', kind: owner, name: 'web', uid: '1', controller: true }] : []
   const tolerations = [{ ...UNREACHABLE, tolerationSeconds: 300 }]
-  const one = { metadata: { name: 'web', ownerReferences }, spec: { nodeName: pods[0], tolerations, ...spec } }
+  const one = {
+    metadata: { name: 'web', ownerReferences, ...metadata },
+    spec: { nodeName: pods[0], tolerations, ...spec },
+  }
   return new Map([['default/web', one]])
 }
 
 function forecastWith(setUp: SetUp): Forecast {
-  const members = setUp.memberlist === false ? undefined : (setUp.nodes ?? NODES)
+  const members =
+    setUp.memberlist === false ? undefined : (setUp.nodes ?? NODES).filter(node => !setUp.down?.includes(node))
   const reportOf = (node: string) => {
     const subnets = (setUp.inSubnet ?? NODES).includes(node) ? ['192.0.2.0/24'] : []
     const keeps = setUp.keeping?.includes(node) ?? setUp.agents === 'works'
@@ -156,7 +173,8 @@ function forecastWith(setUp: SetUp): Forecast {
     sessions: [],
   }
   const answers = { views: setUp.isQueried === false ? [] : [view], silent: [] }
-  const observed = { cluster: clusterWith(setUp), answers, solePods: solePodsOf(setUp) }
+  const leaderLeaseMs = setUp.leaseMs === 'unread' ? undefined : (setUp.leaseMs ?? 15_000)
+  const observed = { cluster: clusterWith(setUp), answers, solePods: solePodsOf(setUp), leaderLeaseMs }
   return forecastOf(observed, rowsOf(observed, {}), OPTIONS)
 }
 
@@ -186,7 +204,28 @@ const nodeInRack = (fields: object) => object('v1', 'Node', { name: 'n4', labels
 const NOT_READY = { type: 'Ready', status: 'Unknown' }
 const NO_HEARTBEATS = { check: 'heartbeats' as const, traffic: '', nodes: ['n2'], disables: [], message: '', fix: '' }
 
-/** `says` is matched against the cause and the remedy. */
+const FIVE = [...NODES, 'n4', 'n5']
+const MAJORITY = { speaker: ['--require-majority'] }
+const RANGES = { spec: { loadBalancerSourceRanges: ['198.51.100.0/24'] } }
+const HIGH_AVAILABILITY = { ...AGENTS, controller: REMOVAL.controller, removalDelayMs: 4000 }
+const EXEMPT = { 'metallb.io/remove-endpoints': 'false' }
+const SHARED = { 'metallb.io/allow-shared-ip': 'key' }
+/** No protection covers it, so that only policy Local is left to advise. */
+const UNPROTECTED = { ...HIGH_AVAILABILITY, ...RANGES, annotations: EXEMPT }
+const sharing = (spec: object = {}) => ({
+  ...UNPROTECTED,
+  annotations: { ...EXEMPT, ...SHARED },
+  more: [withMetadata(service('z', '192.0.2.10', { ports: [{ port: 81 }], ...spec }), { annotations: SHARED })],
+})
+const sharingLocal = withMetadata(pool('lan', ['192.0.2.0/24']), {
+  annotations: { 'metallb.io/share-local-services': 'true' },
+})
+const onePodWith = (spec: object) => ({ ...ONE_POD, solePod: { spec } })
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
+const nodeTerm = (term: object) => ({ affinity: { nodeAffinity: { [REQUIRED]: { nodeSelectorTerms: [term] } } } })
+const REPLACED_AT_BEST = 'n3 all until its Pod runs elsewhere, at least 6 min'
+
+/** `says` is matched against the cause and the remedy, without its prices. */
 const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['policy Local', LOCAL, 'n2 all about 4 s', /pause is ruled out.*keeps connections on node n2; turn on highAv/],
   ['kept connections', KEPT, 'n2 all about 1 s', /address moves to another node; -$/],
@@ -204,7 +243,12 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['affinity', { ...KEPT, spec: { ...LOCAL.spec, sessionAffinity: 'ClientIP' } }, 'n2 all about 4 s', /affinity/],
   ['one short time for all', { ...LOCAL, speaker: ['--failure-detection-time=400ms'] }, 'n2 all about 1 s', /; -$/],
   ['fast failover for all', { ...LOCAL, speaker: ['--fast-failover'] }, 'n2 all about 1 s', /; -$/],
-  ['a detection time that the rule has too', { ...LOCAL, ...SLOW }, 'n2 all about 4 s', /another node; -$/],
+  [
+    'a detection time that the rule has too',
+    { ...LOCAL, ...SLOW },
+    'n2 all about 4 s',
+    /another node; remove --failure-detection-time, and turn on highAvailability$/,
+  ],
   ['blocked heartbeats', { ...LOCAL, learned: { blockedChecks: [NO_HEARTBEATS] } }, 'n2 all not known', /heartbeats/],
   ['heartbeats that are off', { ...LOCAL, speaker: ['--heartbeat-port=0'] }, 'n2 all not known', /no heartbeats/],
   ['a majority of three', { ...KEPT, speaker: ['--require-majority'] }, 'n2 all about 1 s', /address moves/],
@@ -224,12 +268,53 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ['standbys in another subnet', { ...AGENTS, inSubnet: ['n2'] }, `n2 all ${ENDLESS}`, /in the address's subnet$/],
   ['one standby in the subnet', { ...AGENTS, inSubnet: ['n2', 'n3'] }, 'n2 all about 1 s', /address moves/],
   ['excluded standbys', { ...AGENTS, excluded: ['n1', 'n3'] }, `n2 all ${ENDLESS}`, /lacks the label/],
-  ['a standby without a Pod', { ...LOCAL, allowed: ['n1', 'n2'] }, `n2 all ${ENDLESS}`, /run a Pod on a second node/],
+  [
+    'a standby without a Pod',
+    { ...LOCAL, allowed: ['n1', 'n2'] },
+    `n2 all ${ENDLESS}`,
+    /; spread its Pods to another node that may announce it/,
+  ],
+  [
+    'a majority of two that goes with the node without the address',
+    { ...LOCAL, ...MAJORITY, nodes: ['n1', 'n2'], pods: ['n1', 'n2'], servers: ['n9'] },
+    `n1 all ${ENDLESS}`,
+    /no majority.*; add a third node$/,
+  ],
+  [
+    'a majority of two, and only BGP',
+    { ...KEPT, ...MAJORITY, nodes: ['n2', 'n3'], bgp: BY_BFD.bgp, spec: {} },
+    'n2 some about 3 s',
+    /BFD/,
+  ],
+  [
+    'a majority of three with one down',
+    { ...KEPT, ...MAJORITY, down: ['n1'] },
+    `n2 all ${ENDLESS}`,
+    /; bring back n1$/,
+  ],
+  ['one of three down, and no majority needed', { ...KEPT, down: ['n1'] }, 'n2 all about 1 s', /address moves/],
+  [
+    'Services with policy Local that need a common node',
+    { ...sharing(LOCAL.spec), ...LOCAL, pool: sharingLocal },
+    'n2 all not known',
+    /not known: whether another node can serve all Services on its address; -$/,
+  ],
 
   ['policy Cluster', {}, 'n2 some about 50 s', /Kubernetes gives up on the node; turn on highAvailability$/],
   ['a Pod on the only server', { pods: NODES }, `n1 some ${ENDLESS}`, /control plane dies.*highAvailability$/],
-  ['a Pod on one of two servers', { servers: ['n1', 'n3'] }, `n3 some ${ENDLESS}`, /control plane dies/],
+  ['a Pod on one of two servers', { servers: ['n1', 'n3'] }, `n3 some ${ENDLESS}`, /loses its majority/],
   ['three servers', { servers: NODES }, 'n2 some about 65 s', /Kubernetes gives up/],
+  ['a Lease of 60 s', { servers: NODES, leaseMs: 60_000 }, 'n2 some about 110 s', /Kubernetes gives up/],
+  ['an unread Lease', { servers: NODES, leaseMs: 'unread' }, 'n2 some at least 50 s', /not known: how long the Lease/],
+  ['an unread Lease, and no Pod on a server', { leaseMs: 'unread' }, 'n2 some about 50 s', /Kubernetes gives up/],
+  ['one of five servers down', { nodes: FIVE, servers: FIVE, down: ['n5'] }, 'n2 some about 65 s', /gives up/],
+  ['one of four servers down', { nodes: FIVE, servers: FIVE.slice(1), down: ['n5'] }, `n2 some ${ENDLESS}`, /majority/],
+  [
+    'two of five servers down',
+    { ...IPVS, nodes: FIVE, servers: FIVE, down: ['n4', 'n5'] },
+    `n2 some ${ENDLESS}`,
+    /the control plane loses its majority; bring back n4, n5$/,
+  ],
   ['a control plane outside', { servers: ['n9'], pods: NODES }, 'n1 some about 50 s', /on the node; turn/],
   [
     'a server that has only the label',
@@ -237,7 +322,13 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
     `n4 some ${ENDLESS}`,
     /control plane dies/,
   ],
-  ['no sign of the control plane', { servers: [] }, 'n2 some about 50 s', /not known: whether the control plane/],
+  ['no sign of the control plane', { servers: [] }, 'n2 some at least 50 s', /not known: whether the control plane/],
+  [
+    'an unknown beside a longer outage',
+    { isQueried: false },
+    'n2 some at least 50 s',
+    /node; not known: how soon.*; turn on highAv/,
+  ],
   ['unready addresses', { ...REMOVAL, spec: { publishNotReadyAddresses: true } }, `n2 some ${ENDLESS}`, /publish/],
 
   ['node agents', { ...AGENTS, pods: NODES }, 'n2 all about 1 s', /address moves/],
@@ -247,18 +338,79 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   [
     'unread speakers and avoided Pods',
     { ...AGENTS, ...BY_BFD, ...SLOW, isQueried: false },
-    'n2 some not known',
-    /avoid.*queried/,
+    'n1 some at least 3 s',
+    /not known: how soon a death is noticed, because no speaker could be queried; -$/,
   ],
-  ['node agents without a report', { agents: 'nothing' }, 'n2 some not known', /whether the node agents/],
+  ['node agents without a report', { agents: 'nothing' }, 'n2 all at least 4 s', /not known: whether the node agents/],
   [
     'node agents and session affinity',
     { ...AGENTS, ...REMOVAL, removalDelayMs: 4000, spec: { sessionAffinity: 'ClientIP' } },
     'n2 some about 6 s',
-    /controller removes its Pods there; -$/,
+    /controller removes its Pods there; the node agents do not fully cover a Service with sessionAffinity; -$/,
+  ],
+  ['source ranges', { ...HIGH_AVAILABILITY, ...RANGES }, 'n2 some about 6 s', /with loadBalancerSourceRanges; -$/],
+  [
+    'source ranges, and another Service that keeps the Pod',
+    { ...HIGH_AVAILABILITY, ...RANGES, more: sharingPods({ type: 'ClusterIP' }, ['n2']) },
+    'n2 some about 50 s',
+    /gives up.*with loadBalancerSourceRanges; set externalTrafficPolicy: Local$/,
+  ],
+  ['source ranges without agents', RANGES, 'n2 some about 50 s', /gives up on the node; turn on highAvailability$/],
+  ['SCTP', withPort('SCTP', 9), 'n2 some about 50 s', /with a port of SCTP; /],
+  ['256 other Pods', { ...AGENTS, pods: ['n2', ...Array(256).fill('n3')] }, 'n2 all about 1 s', /address moves/],
+  ['257 other Pods', { ...AGENTS, pods: ['n2', ...Array(257).fill('n3')] }, 'n2 some about 50 s', /more than 256/],
+  [
+    'too many ports for the agents',
+    { ...AGENTS, spec: { ports: Array.from({ length: 2049 }, (_, port) => ({ port })) } },
+    'n2 some about 50 s',
+    /too many combinations/,
   ],
 
-  ['endpoint removal', REMOVAL, 'n2 some about 2 s', /controller removes its Pods there; turn on avoidDeadNodes$/],
+  ['no selector', { spec: { selector: undefined } }, 'n2 all at least 4 s', /not known: .* it has no selector; -$/],
+  ['no selector, and agents', { ...AGENTS, spec: { selector: undefined } }, 'n2 all not known', /no selector/],
+  ['no selector, and one endpoint', { ...ONE_POD, spec: { selector: undefined } }, 'n2 all at least 4 s', /selector/],
+  ['an endpoint without a node', { more: [sliceOf('web', [{ targetRef: {} }])] }, 'n2 all at least 4 s', /not a Pod/],
+  ['an endpoint without a Pod', { more: [sliceOf('web', [{ nodeName: 'n2' }])] }, 'n2 all at least 4 s', /not a Pod/],
+  [
+    'a traffic distribution',
+    { spec: { trafficDistribution: 'PreferSameNode' } },
+    'n2 all at least 4 s',
+    /; not known: the effect of trafficDistribution; -$/,
+  ],
+  [
+    'a field of a later Kubernetes, and topology hints',
+    {
+      spec: { future: 1 },
+      annotations: { 'service.kubernetes.io/topology-mode': 'Auto', 'my.service.cilium.io/x': '' },
+    },
+    'n2 all at least 4 s',
+    /not known: the effect of future, and the effect of service.kubernetes.io.topology-mode; -$/,
+  ],
+  ['an unknown field and no standby', { spec: { future: 1 }, allowed: ['n2'] }, `n2 all ${ENDLESS}`, /announce it; -$/],
+
+  ['no protection that helps', UNPROTECTED, 'n2 some about 50 s', /; set externalTrafficPolicy: Local$/],
+  ['the same on a shared address', sharing(), 'n2 some about 50 s', /; -$/],
+  ['the same in a pool that lets them share', { ...sharing(), pool: sharingLocal }, 'n2 some about 50 s', /; -$/],
+  [
+    'the same with one Pod that may announce',
+    { ...UNPROTECTED, allowed: ['n1', 'n2'] },
+    'n2 some about 50 s',
+    /Local, and spread its Pods to another node that may announce it \(see/,
+  ],
+  [
+    'the same with no Pod that may announce',
+    { ...UNPROTECTED, nodes: FIVE, pods: ['n3', 'n4'], allowed: ['n1', 'n2'] },
+    'n3 some about 50 s',
+    /; -$/,
+  ],
+  [
+    'two outages without an end',
+    { ...ONE_POD, allowed: ['n2'], solePod: { owner: 'StatefulSet' }, servers: ['n9'] },
+    `n2 all ${ENDLESS}`,
+    /; let its L2Advertisement select .*, and run a second Pod on another node$/,
+  ],
+
+  ['endpoint removal', REMOVAL, 'n2 some about 2 s', /controller removes its Pods there; turn on highAvailability$/],
   ['removal by one controller', { ...REMOVAL, controllers: ['n3'] }, 'n3 some about 50 s', /Kubernetes gives up/],
   ['removal by two controllers', { ...REMOVAL, controllers: ['n2', 'n3'] }, 'n2 some about 2 s', /controller removes/],
   [
@@ -290,6 +442,18 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ],
 
   ['BGP', { ...byBgp({}), ...AGENTS }, 'n2 some about 90 s', /router tor keeps .* 90 s .*; set holdTime: 9s$/],
+  [
+    'a hold time that is as long as the outage of the Pods',
+    { ...byBgp({ holdTime: '50s' }), spec: {} },
+    'n2 some about 50 s',
+    /; turn on highAvailability, and set holdTime: 9s$/,
+  ],
+  [
+    'two routers with one hold time',
+    { ...byBgp({}), more: otherRouter('90s') },
+    'n2 some about 90 s',
+    /; set holdTime: 9s$/,
+  ],
   ['a short hold time', byBgp({ holdTime: '9s' }), 'n2 some about 9 s', /; use BFD$/],
   ['no hold time', byBgp({ holdTime: '0s' }), `n2 some ${ENDLESS}`, /without a limit/],
   ['BFD', byBgp({ bfdProfile: 'slow' }, 'Up'), 'n2 some about 3 s', /until BFD notices; -$/],
@@ -310,8 +474,8 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   [
     'unread sessions',
     { ...byBgp({}), spec: {}, cluster: { sessionStates: undefined } },
-    'n2 some not known',
-    /sessions/,
+    'n2 some at least 50 s',
+    /not known: .*sessions/,
   ],
   ['BGP from one node', { allowed: ['n1'], bgp: { peer: {}, nodes: ['n1'] } }, `n1 all ${ENDLESS}`, /BGPAdvertisement/],
 
@@ -329,7 +493,12 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
     `n3 all ${ENDLESS}`,
     /without a limit/,
   ],
-  ['one Pod on the only server', { pods: ['n1'] }, `n1 all ${ENDLESS}`, /control plane dies too/],
+  [
+    'one Pod on the only server',
+    { pods: ['n1'] },
+    `n1 all ${ENDLESS}`,
+    /control plane dies with the node; run a second Pod on another node, and turn on highAvailability$/,
+  ],
   ['one Pod of a StatefulSet', { ...ONE_POD, solePod: { owner: 'StatefulSet' } }, `n3 all ${ENDLESS}`, /StatefulSet/],
   ['one Pod of a DaemonSet', { ...ONE_POD, solePod: { owner: 'DaemonSet' } }, `n3 all ${ENDLESS}`, /DaemonSet/],
   [
@@ -370,10 +539,67 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   [
     'one Pod with a volume',
     { ...ONE_POD, solePod: { spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }, { name: 'tmp' }] } } },
-    'n3 all until its Pod runs elsewhere, not known',
-    /volume/,
+    REPLACED_AT_BEST,
+    /with its persistentVolumeClaim volume; run a second Pod/,
   ],
-  ['one Pod, unread', { ...ONE_POD, solePod: 'unread' }, 'n3 all until its Pod runs elsewhere, not known', /not read/],
+  [
+    'one Pod, unread',
+    { ...ONE_POD, solePod: 'unread' },
+    'n3 all until its Pod runs elsewhere, at least 50 s',
+    /not read/,
+  ],
+  [
+    'one Pod of an operator',
+    { ...ONE_POD, solePod: { owner: 'Kafka' } },
+    'n3 all until its Pod runs elsewhere, at least 50 s',
+    /when its Kafka replaces/,
+  ],
+  [
+    'one Pod that is published unready',
+    { ...ONE_POD, spec: { publishNotReadyAddresses: true } },
+    `n3 all ${ENDLESS}`,
+    /publishNotReady/,
+  ],
+  [
+    'one Pod whose template names the node',
+    { ...ONE_POD, solePod: { metadata: { managedFields: [{}, { fieldsV1: { 'f:spec': { 'f:nodeName': {} } } }] } } },
+    `n3 all ${ENDLESS}`,
+    /fits on no other node; widen its Pod's placement, and run a second Pod on another node$/,
+  ],
+  [
+    'one Pod that fits only on a node that is short of disk space',
+    {
+      ...ONE_POD,
+      solePod: IN_RACK,
+      more: [nodeInRack({ spec: { taints: [{ key: 'node.kubernetes.io/disk-pressure' }] } })],
+    },
+    `n3 all ${ENDLESS}`,
+    /fits on no other/,
+  ],
+  [
+    'one Pod with policy Local that may land on a node that may not announce',
+    { ...LOCAL, pods: ['n2'], allowed: ['n2', 'n3'] },
+    'n2 all until its Pod runs elsewhere, at least 6 min',
+    /lands on n1, which may not announce it; run a second Pod on another node that may announce it$/,
+  ],
+  [
+    'one Pod with policy Local that fits only on such a node',
+    { ...LOCAL, pods: ['n2'], allowed: ['n2', 'n3'], solePod: { spec: { nodeSelector: { name: 'n1' } } } },
+    `n2 all ${ENDLESS}`,
+    /fits on no other node that may announce it; widen/,
+  ],
+  [
+    'two Pods on one node',
+    { pods: ['n3', 'n3'] },
+    'n3 all until its Pod runs elsewhere, about 6 min',
+    /; spread its Pods to another node \(see 'metallbctl docs maintenance keep-the-pods-apart'\)$/,
+  ],
+  [
+    'one Pod, and only the server beside its node',
+    { nodes: ['n1', 'n2'], pods: ['n2'] },
+    'n2 all until its Pod runs elsewhere, about 6 min',
+    /; run a second Pod on another node, and turn on highAvailability$/,
+  ],
 
   ['unread EndpointSlices', { cluster: { endpointSlices: [] } }, '- - not known', /EndpointSlice/],
   ['unread statuses', { cluster: { l2Statuses: [], bgpStatuses: undefined } }, '- - not known', /statuses/],
@@ -386,8 +612,87 @@ for (const [what, setUp, forecast, says] of CASES)
   test(`${what}: ${forecast}`, () => {
     const { node = '-', fails = '-', outage, cause, fix = '-' } = forecastWith(setUp).services[0]!
     assert.equal(`${node} ${fails} ${outage}`, forecast)
-    assert.match(`${cause}; ${fix}`, says)
+    assert.match(`${cause}; ${fix.replace(/ \(price: .*?\)/g, '')}`, says)
   })
+
+const PLACEMENTS: [field: string, spec: object][] = [
+  ['podAntiAffinity', { affinity: { podAntiAffinity: { [REQUIRED]: [] } } }],
+  ['podAffinity', { affinity: { podAffinity: { [REQUIRED]: [] } } }],
+  ['nodeAffinity', nodeTerm({ matchFields: [] })],
+  [
+    'nodeAffinity',
+    nodeTerm({
+      matchExpressions: [
+        { key: 'name', operator: 'Exists' },
+        { key: 'cores', operator: 'Gt' },
+      ],
+    }),
+  ],
+  [
+    'nodeAffinity',
+    nodeTerm({
+      matchExpressions: [
+        { key: 'name', operator: 'Exists' },
+        { key: 'cores', operator: 'Lt' },
+      ],
+    }),
+  ],
+  ['hostPort', { containers: [{}, { ports: [{}, { hostPort: 80 }] }] }],
+  ['resources.requests', { initContainers: [{ resources: { requests: { cpu: '1' } } }] }],
+  ['topologySpreadConstraints', { topologySpreadConstraints: [{ whenUnsatisfiable: 'DoNotSchedule' }] }],
+  ['schedulerName', { schedulerName: 'volcano' }],
+  ['hostNetwork and resourceClaims', { hostNetwork: true, resourceClaims: [] }],
+]
+for (const [field, spec] of PLACEMENTS)
+  test(`one Pod with ${JSON.stringify(spec)} has only a lower bound, and ${field} is named`, () => {
+    const { outage, seconds, minSeconds, isUnknown, cause } = forecastWith(onePodWith(spec)).services[0]!
+    assert.deepEqual([`n3 all ${outage}`, seconds, minSeconds, isUnknown], [REPLACED_AT_BEST, undefined, 360, true])
+    assert.equal(cause, `it has no Pod on another node; not known: whether another node takes a Pod with its ${field}`)
+  })
+
+test('preferences and what every Pod has leave the time known', () => {
+  const spec = {
+    affinity: {
+      ...nodeTerm({ matchExpressions: [{ key: 'name', operator: 'Exists' }] }).affinity,
+      podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [] },
+    },
+    topologySpreadConstraints: [{ whenUnsatisfiable: 'ScheduleAnyway' }],
+    containers: [{ ports: [{ containerPort: 80 }], resources: {} }],
+    volumes: [{ name: 'token', projected: {} }],
+    schedulerName: 'default-scheduler',
+    dnsPolicy: 'ClusterFirst',
+  }
+  const { seconds, minSeconds, isUnknown } = forecastWith(onePodWith(spec)).services[0]!
+  assert.deepEqual([seconds, minSeconds, isUnknown], [360, undefined, undefined])
+})
+
+const PRICES: [SetUp, advice: RegExp][] = [
+  [{}, /^turn on highAvailability \(price: .*NET_ADMIN\)$/],
+  [UNPROTECTED, /^set externalTrafficPolicy: Local \(price: .*other Pods are idle\)$/],
+  [{ ...AGENTS, ...SLOW }, /^remove --failure-detection-time \(price: a shorter pause/],
+  [{ ...IPVS, spec: { publishNotReadyAddresses: true } }, /^remove publishNotReadyAddresses \(price: .*no traffic/],
+  [byBgp({}), /^set holdTime: 9s \(price: a speaker that stalls/],
+  [byBgp({ holdTime: '9s' }), /^use BFD \(price: a node that stalls/],
+  [byBgp({ holdTime: '9s', enableGracefulRestart: true }), /^turn off enableGracefulRestart \(price: .*restarts/],
+  [onePodWith({ volumes: [{}, { persistentVolumeClaim: {} }] }), /^run a second Pod on another node \(price: its data/],
+  [ONE_POD, /^run a second Pod on another node$/],
+]
+for (const [setUp, advice] of PRICES)
+  test(`advice names its price, if it has one: ${advice.source}`, () =>
+    assert.match(forecastWith(setUp).services[0]!.fix!, advice))
+
+test('policy Local is advised only where plan shows that no Service loses its address by it', () => {
+  for (const setUp of [UNPROTECTED, sharing()]) {
+    const cluster = clusterWith(setUp)
+    const web = cluster.services[0]!
+    const edited: ServiceResource = { ...web, spec: { ...web.spec, ...LOCAL.spec } }
+    const preview = previewChange(cluster, [edited], namespace, OPTIONS)
+    assert.ok(preview.kind === 'preview')
+    const keepsAll = preview.plan.services.every(({ addresses }) => addresses.join() === '192.0.2.10')
+    assert.equal(keepsAll, setUp === UNPROTECTED)
+    assert.equal(forecastWith(setUp).services[0]!.fix !== undefined, keepsAll)
+  }
+})
 
 test('a row says why its address waits, also if the Pods decide the outage', () => {
   assert.match(forecastWith({}).services[0]!.whyAddressWaits!, /no node agent keeps connections on node n2/)
@@ -404,12 +709,13 @@ test('the summary counts the Services by their time, the longest first', () => {
     ...served('local', 1, NODES, LOCAL.spec),
     ...served('on-server-1', 2, ['n1']),
     ...served('on-server-2', 3, ['n1']),
-    ...served('plain', 4, ['n2', 'n3']),
+    ...served('plain', 4, ['n2', 'n3'], LOCAL.spec),
     ...served('unread', 5, ['n2']),
+    ...served('hinted', 6, ['n2', 'n3'], { trafficDistribution: 'PreferClose' }),
   ]
   assert.equal(
     forecastWith({ ...ONE_POD, more }).summary,
-    '2 Services lose new connections until the node returns, 1 for about 6 min, 1 for about 50 s, 1 for less; ' +
+    '2 Services lose new connections until the node returns, 1 for about 6 min, 1 for at least 50 s, 2 for less; ' +
       'not known for 1 Service; applications behind an ingress are not covered (details: metallbctl get failover)',
   )
 })
@@ -431,18 +737,4 @@ test('without speakers another program announces, so nothing is known', () => {
   const objects = [...nodes, daemon('controller', 'n1'), pool('lan', ['192.0.2.0/24']), service('web', '192.0.2.10')]
   const observed = { cluster: clusterOf(objects, namespace), clues: { workloads: { speaker: 'none' as const } } }
   assert.match(forecastOf(observed, rowsOf(observed, {}), OPTIONS).summary, /^not known for 1 Service;/)
-})
-
-test('Pods are read only for Services without a second node, and for at most 100', async () => {
-  const names = Array.from({ length: 150 }, (_, index) => `single-${index}`)
-  const cluster = clusterWith({ more: names.flatMap(name => [service(name), podsOn(name, ['n3'])]) })
-  const list = async (_: unknown, { fieldSelector }: { fieldSelector: string }) =>
-    fieldSelector === 'metadata.name=web-n3' ? [{ metadata: { name: 'web-n3' } }] : []
-  const kube = { list } as never
-  assert.deepEqual(
-    [...(await readSolePods({ kube }, cluster)).keys()],
-    names.slice(0, 100).map(name => `default/${name}`),
-  )
-  const selected = await readSolePods({ kube }, cluster, { names: ['single-149', 'web'] })
-  assert.deepEqual([...selected.keys()], ['default/single-149'])
 })

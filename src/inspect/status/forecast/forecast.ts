@@ -2,17 +2,21 @@
 import { groupBy } from '../../../core/collections/sets.ts'
 import { counted } from '../../../core/text/words.ts'
 import { CONFIGURATION_KINDS } from '../../diagnose/index.ts'
-import type { ExplainOptions } from '../../explain/index.ts'
+import { clusterStateOf, type ExplainOptions, withViews } from '../../explain/index.ts'
 import { areUnread, parsedConfig } from '../../source/index.ts'
 import { isControllerOnly } from '../controller-only.ts'
 import type { Observed, Rows } from '../observed.ts'
-import { areAnnouncersKnown, type ServiceRow } from '../services.ts'
-import { Facts } from './facts.ts'
-import { type Outage, outagesOf } from './outages.ts'
+import { areAnnouncersKnown, parsedService, type ServiceRow } from '../services.ts'
+import { routersOf } from './dead-node-routes.ts'
+import { type Facts, factsOf } from './facts.ts'
+import type { Outage } from './outages.ts'
+import { Services } from './service-facts.ts'
+import { adviceFor, type Worst, worstOf } from './worst.ts'
 
 export const NOT_COVERED = 'applications behind an ingress are not covered'
 const ONE_NODE = 'the cluster has only one node, so all Services fail until it returns'
 const NOT_KNOWN = 'not known'
+const ENDLESS = 'until the node returns'
 /** The summary names so many different times. */
 const MAX_TIMES = 3
 
@@ -23,13 +27,17 @@ export interface FailoverRow {
   readonly node?: string
   /** Of the new connections. */
   readonly fails?: Outage['fails']
-  /** For how long, in words: `about 50 s`, `until the node returns`, `not known`. */
+  /** For how long, in words: `about 50 s`, `at least 50 s`, `until the node returns`, `not known`. */
   readonly outage: string
   /** The same as a number. Absent if the outage has no end, or is not known. */
   readonly seconds?: number
+  /** The time is not known, or only its lower bound. */
   readonly isUnknown?: true
+  /** That lower bound. */
+  readonly minSeconds?: number
+  /** What decides the time, and then what is not known. */
   readonly cause: string
-  /** The change that shortens it. */
+  /** The changes that shorten it, with their prices. */
   readonly fix?: string
   /** Why its layer 2 address has the longer failover time, even if another outage is longer still. */
   readonly whyAddressWaits?: string
@@ -49,45 +57,49 @@ export function forecastOf(
   options: ExplainOptions,
 ): Forecast {
   if (observed.cluster.snapshot.nodes?.length === 1) return { summary: ONE_NODE, services: [] }
-  const facts = factsOf(observed, rows.sessions, options)
-  const services = rows.services.map(row => (typeof facts === 'string' ? unknown(row, facts) : rowOf(row, facts)))
+  const model = modelOf(observed, rows.sessions, options)
+  const services = rows.services.map(row => (typeof model === 'string' ? unknown(row, model) : rowOf(row, model)))
   const isUnread = services.length === 0 && areUnread(observed.cluster, 'services')
   return { summary: isUnread ? NOT_KNOWN : summaryOf(services), services }
 }
 
-/** A text says why there are none. */
-function factsOf(observed: Observed, sessions: Rows['sessions'], options: ExplainOptions): Facts | string {
-  const { cluster } = observed
+interface Model {
+  readonly facts: Facts
+  readonly services: Services
+}
+
+/** A text says why there is none. */
+function modelOf(observed: Observed, sessions: Rows['sessions'], options: ExplainOptions): Model | string {
+  const { cluster, answers } = observed
   if (areUnread(cluster, ...CONFIGURATION_KINDS)) return 'the configuration was not read'
   if (isControllerOnly(observed)) return 'MetalLB has no speakers, and only assigns the address'
   if (!cluster.snapshot.nodes?.length) return 'the Nodes were not read'
   const parsed = parsedConfig(cluster.snapshot)
-  return 'config' in parsed ? new Facts(observed, parsed.config, sessions, options) : 'the configuration is not valid'
+  if ('problems' in parsed) return 'the configuration is not valid'
+  // Who may announce does not depend on endpoints here, and parsing those would take long.
+  const withoutEndpoints = { ...cluster, endpointSlices: [] }
+  const listed = clusterStateOf(withoutEndpoints, parsed.config, cluster.services.map(parsedService), options)
+  const state = withViews(listed, answers?.views ?? [])
+  return { facts: factsOf(observed, state), services: new Services(observed, state, routersOf(observed, sessions)) }
 }
 
-function rowOf(row: ServiceRow, facts: Facts): FailoverRow {
-  const { cluster } = facts.observed
+function rowOf(row: ServiceRow, { facts, services }: Model): FailoverRow {
+  const { cluster } = services.observed
   const mayMissProtocol = !areAnnouncersKnown(cluster) && Boolean(cluster.snapshot.peers?.length)
   if (row.isUnknown || mayMissProtocol) return unknown(row, 'the statuses that say who announces it were not read')
-  const service = row.layer2.length + row.bgp.length > 0 ? facts.about(row.id) : undefined
+  const service = row.layer2.length + row.bgp.length > 0 ? services.about(row.id, row) : undefined
   if (service === undefined)
     return { id: row.id, outage: 'not announced', cause: row.problem ?? 'no pool has its address' }
   if (service.endpoints.size === 0) return unknown(row, 'no EndpointSlice that was read has a ready Pod of it')
 
-  const outages = outagesOf(row, service, facts)
-  const worst = outages.reduce((a, b) => (isWorse(b, a) ? b : a))
-  const { node, fails, ms, isUnknown, cause, fix } = worst
-  const seconds = isUnknown || ms === Infinity ? undefined : roundedSeconds(ms)
+  const worst = worstOf(service, facts)
   return {
     id: row.id,
-    node,
-    fails,
-    outage: outageText(worst),
-    seconds,
-    isUnknown: isUnknown || undefined,
-    cause,
-    fix,
-    whyAddressWaits: outages.find(({ wait }) => wait)?.wait?.message,
+    node: worst.outage.node,
+    fails: worst.outage.fails,
+    ...timeOf(worst),
+    fix: adviceFor(service, facts, worst),
+    whyAddressWaits: worst.wait?.message,
   }
 }
 
@@ -95,42 +107,44 @@ function unknown({ id }: ServiceRow, cause: string): FailoverRow {
   return { id, outage: NOT_KNOWN, isUnknown: true, cause }
 }
 
-/** The time counts first. Among equal outages the name decides, so that the result does not vary between calls. */
-function isWorse(a: Outage, b: Outage): boolean {
-  const [secondsOfA, secondsOfB] = [roundedSeconds(a.ms), roundedSeconds(b.ms)]
-  if (secondsOfA !== secondsOfB) return secondsOfA > secondsOfB
-  return a.fails === b.fails ? a.node < b.node : a.fails === 'all'
+type Time = Pick<FailoverRow, 'outage' | 'seconds' | 'isUnknown' | 'minSeconds' | 'cause'>
+
+function timeOf({ outage: { awaitsPod, cause }, seconds, unknowns }: Worst): Time {
+  // Nothing that is unknown can make this longer.
+  if (seconds === Infinity) return { outage: ENDLESS, cause }
+  const prefix = awaitsPod ? 'until its Pod runs elsewhere, ' : ''
+  if (unknowns.length === 0) return { outage: `${prefix}about ${duration(seconds)}`, seconds, cause }
+  const uncertain = { isUnknown: true, cause: `${cause}; ${NOT_KNOWN}: ${unknowns.join(', and ')}` } as const
+  // One second also stands for all shorter times, so it is no lower bound.
+  if (seconds <= 1) return { outage: NOT_KNOWN, ...uncertain }
+  return { outage: `${prefix}at least ${duration(seconds)}`, minSeconds: seconds, ...uncertain }
 }
 
-/** As a person would: to seconds, then to five seconds, and then to minutes. */
-function roundedSeconds(ms: number): number {
-  const seconds = ms / 1000
-  const step = seconds < 10 ? 1 : seconds < 120 ? 5 : 60
-  return Math.max(1, Math.round(seconds / step) * step)
-}
-
-function about(seconds: number): string {
-  return seconds < 120 ? `about ${seconds} s` : `about ${seconds / 60} min`
-}
-
-function outageText({ ms, awaitsPod, isUnknown }: Outage): string {
-  if (ms === Infinity) return isUnknown ? NOT_KNOWN : 'until the node returns'
-  const time = isUnknown ? NOT_KNOWN : about(roundedSeconds(ms))
-  return awaitsPod ? `until its Pod runs elsewhere, ${time}` : time
+function duration(seconds: number): string {
+  return seconds < 120 ? `${seconds} s` : `${seconds / 60} min`
 }
 
 /** For example: `2 Services lose new connections until the node returns, 3 for about 50 s; …`. */
 function summaryOf(rows: readonly FailoverRow[]): string {
-  const known = rows.filter(({ node, isUnknown }) => node !== undefined && !isUnknown)
-  const groups = [...groupBy(known, ({ seconds }) => seconds ?? Infinity)].sort(([a], [b]) => b - a)
-  const clauses = groups.slice(0, MAX_TIMES).map(([seconds, { length }], index) => {
+  const secondsOf = ({ seconds, minSeconds }: FailoverRow) => seconds ?? minSeconds ?? Number.MAX_VALUE
+  const timed = rows.filter(({ node, isUnknown, minSeconds }) => node !== undefined && (!isUnknown || minSeconds))
+  const longestFirst = timed.sort((a, b) => secondsOf(b) - secondsOf(a))
+  const named = [...groupBy(longestFirst, summaryTime)].slice(0, MAX_TIMES)
+  const clauses = named.map(([time, { length }], index) => {
     const subject = index > 0 ? length : `${counted(length, 'Service loses', 'Services lose')} new connections`
-    return `${subject} ${seconds === Infinity ? 'until the node returns' : `for ${about(seconds)}`}`
+    return `${subject} ${time}`
   })
-  const shorter = groups.slice(MAX_TIMES).flatMap(([, group]) => group).length
+  const namedRows = new Set(named.flatMap(([, group]) => group))
+  const others = rows.filter(row => !namedRows.has(row))
+  const shorter = others.filter(({ seconds }) => seconds !== undefined).length
   if (shorter > 0) clauses.push(`${shorter} for less`)
-  const unknowns = rows.filter(({ isUnknown }) => isUnknown).length
+  const unknowns = others.filter(({ isUnknown }) => isUnknown).length
   const parts = [clauses.join(', '), unknowns > 0 && `${NOT_KNOWN} for ${counted(unknowns, 'Service')}`]
   const times = parts.filter(Boolean).join('; ')
   return times === '' ? 'no Service is announced' : `${times}; ${NOT_COVERED} (details: metallbctl get failover)`
+}
+
+function summaryTime({ seconds, minSeconds }: FailoverRow): string {
+  if (seconds !== undefined) return `for about ${duration(seconds)}`
+  return minSeconds === undefined ? ENDLESS : `for at least ${duration(minSeconds)}`
 }

@@ -2,220 +2,223 @@
  * What the death of a node does to a Service. The node can have three jobs, which recover separately: it answers for
  * the address by layer 2, it is a next hop of BGP routers, and it runs Pods.
  */
+import { whyNotRedirected } from '../../../control/node-agent/avoid-dead-nodes/index.ts'
 import { CONNECT_MS, msUntilPauseIsRuledOut } from '../../../control/shared/node-verdict/index.ts'
-import { DEFAULT_HOLD_MS } from '../../../control/speaker/bgp/index.ts'
-import { MAX_PAUSE_MS, type WaitReason } from '../../../core/announcement/index.ts'
-import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
+import { MAX_PAUSE_MS, type WaitReason, whyWaitOutPause } from '../../../core/announcement/index.ts'
 import { DEFAULT_DETECTION_MS } from '../../../protocols/heartbeat/index.ts'
-import type { ServiceRow } from '../services.ts'
 import { keepRoutes } from './dead-node-routes.ts'
 import type { Facts, ServiceFacts } from './facts.ts'
-import { tolerationMsOf, whyNotReplaced } from './pods.ts'
-import { arePodsRemoved } from './removal.ts'
+import {
+  defaultDetection,
+  followReadiness,
+  highAvailability,
+  localPolicy,
+  memberlist,
+  mendedAgent,
+  moreServers,
+  moreSpeakers,
+  type Protocol,
+  podOnSecondNode,
+  type Remedy,
+  secondAnnouncer,
+  timerChange,
+} from './remedies.ts'
+import { replacementOf } from './replacement.ts'
 
 /** The default of kube-controller-manager's `--node-monitor-grace-period`. Before Kubernetes 1.32 it was 40 s. */
 const NODE_GRACE_MS = 50_000
-/** The default of its `--leader-elect-lease-duration`. */
-const LEADER_LEASE_MS = 15_000
-/** The default of kube-apiserver's `--default-unreachable-toleration-seconds`. */
-const DEFAULT_TOLERATION_MS = 300_000
 /** The default of kube-proxy's `minSyncPeriod`. */
 const PROXY_SYNC_MS = 1000
-/** With fewer servers, etcd has no majority without one of them. */
-const MIN_SERVERS = 3
+/** The time until a pause is ruled out does not depend on the message. */
+const UNREACHABLE = { code: 'unreachable', message: '' } as const
 
-const SECOND_POD = 'run a second Pod on another node'
-const SECOND_ELIGIBLE_NODE = `run a speaker on a second node that lacks the label ${EXCLUDE_LABEL}`
-const SECOND_ANNOUNCER = {
-  layer2: "let its L2Advertisement select a second node in the address's subnet",
-  bgp: 'let its BGPAdvertisement select a second node with a BGP session',
+interface Time {
+  /** Infinity: until the node returns. */
+  readonly ms: number
+  /** What was not read or is not modelled. With any of them, `ms` counts only the rest, and is a lower bound. */
+  readonly unknowns?: readonly string[]
 }
 
-type Protocol = keyof typeof SECOND_ANNOUNCER
-
-export interface Outage {
+export interface Outage extends Time {
   readonly node: string
   /** Of the new connections. */
   readonly fails: 'all' | 'some'
-  /** Infinity: until the node returns. */
-  readonly ms: number
   /** It ends when a new Pod runs on another node. */
   readonly awaitsPod?: true
   /** Why the address stays with the silent node until a pause is ruled out. */
   readonly wait?: WaitReason
-  /** `ms` is only a guess, by which outages are compared. */
-  readonly isUnknown?: boolean
   readonly cause: string
-  readonly fix?: string
+  /** What may shorten it, the best first. */
+  readonly remedies?: readonly Remedy[]
 }
 
 type Delay = Omit<Outage, 'node' | 'fails'>
 
 /** One for each job of each node. */
-export function outagesOf(row: ServiceRow, service: ServiceFacts, facts: Facts): Outage[] {
+export function outagesOf(service: ServiceFacts, facts: Facts): Outage[] {
+  const { layer2, bgp } = service.announcers
   const outages: Outage[] = []
   const podNodes = [...service.endpoints.keys()].filter(node => node !== undefined)
   const hasOnePodNode = service.endpoints.size === 1
-  for (const node of podNodes) {
+  // Without a selector, nothing says that Pods are behind the endpoints.
+  for (const node of service.resource.spec?.selector === undefined ? [] : podNodes) {
     if (hasOnePodNode) outages.push({ node, fails: 'all', ...untilPodIsReplaced(node, service, facts) })
-    // With policy Local, only the node itself sends connections to its Pods.
-    else if (!service.isLocal) outages.push({ node, fails: 'some', ...untilPodsAreAvoided(node, service, facts) })
+    // With policy Local, only the node itself sends connections to its Pods. What is not modelled may do the same.
+    else if (!service.isLocal && service.unknowns.length === 0)
+      outages.push({ node, fails: 'some', ...untilPodsAreAvoided(node, service, facts) })
   }
-  for (const node of row.layer2) outages.push({ node, fails: 'all', ...untilAddressMoves(node, service, facts) })
-  for (const node of row.bgp) {
-    outages.push({ node, fails: row.bgp.length === 1 ? 'all' : 'some', ...untilRouteIsDropped(node, service, facts) })
+  for (const node of layer2) outages.push({ node, fails: 'all', ...untilAddressMoves(node, service, facts) })
+  for (const node of layer2.length > 0 ? facts.neededForMajority : []) {
+    const cause = 'the other speakers are no majority, so --require-majority lets none of them announce'
+    outages.push({ node, fails: 'all', ms: Infinity, cause, remedies: [moreSpeakers] })
   }
+  for (const node of bgp)
+    outages.push({ node, fails: bgp.length === 1 ? 'all' : 'some', ...untilRouteIsDropped(node, service) })
   return outages
 }
 
 /** Undefined if another node can take the address, at once or with the Pod that replaces the only one. */
-function withoutStandby(node: string, protocol: Protocol, service: ServiceFacts, facts: Facts): Delay | undefined {
+function withoutStandby(node: string, protocol: Protocol, service: ServiceFacts): Delay | undefined {
   const { isLocal, endpoints, [protocol]: allowed } = service
-  if (allowed.size <= (allowed.has(node) ? 1 : 0)) {
-    const fix = facts.eligibleNodes.size > 1 ? SECOND_ANNOUNCER[protocol] : SECOND_ELIGIBLE_NODE
-    return { ms: Infinity, cause: 'no other node may announce it', fix }
-  }
+  if (allowed.size <= (allowed.has(node) ? 1 : 0))
+    return { ms: Infinity, cause: 'no other node may announce it', remedies: [secondAnnouncer(protocol)] }
   if (!isLocal || endpoints.size <= 1) return undefined
   for (const other of endpoints.keys()) if (other !== node && allowed.has(other ?? '')) return undefined
   const cause = 'no other node with one of its Pods may announce it'
-  return { ms: Infinity, cause, fix: 'run a Pod on a second node that may announce it' }
+  return { ms: Infinity, cause, remedies: [podOnSecondNode, secondAnnouncer(protocol)] }
 }
 
 function untilAddressMoves(node: string, service: ServiceFacts, facts: Facts): Delay {
-  const stranded = withoutStandby(node, 'layer2', service, facts)
+  const stranded = withoutStandby(node, 'layer2', service)
   if (stranded !== undefined) return stranded
   if (!facts.hasMemberlist) {
     const cause = 'memberlist is off, so the other speakers do not notice the death'
     // With policy Local, the node stops being a candidate when it loses its endpoints.
-    const movesAfterMs = service.isLocal && !service.ignoresReadiness ? notReadyMs(node, facts) : Infinity
-    return { ms: movesAfterMs, cause, fix: 'turn on memberlist' }
+    const time = service.isLocal && !service.ignoresReadiness ? untilNotReady(node, facts) : { ms: Infinity }
+    return { ...time, cause, remedies: [memberlist] }
   }
-  if (facts.losesMajority)
-    return {
-      ms: Infinity,
-      cause: 'with --require-majority, one of two speakers may not announce',
-      fix: 'add a third node',
-    }
   const { ms, isForAll, unknown } = facts.detection
-  if (unknown !== undefined) return { ms, isUnknown: true, cause: `its address must move, and ${unknown}` }
+  const moves = 'its address moves to another node'
+  if (unknown !== undefined) return { ...untilNoticed(ms, facts), cause: moves }
   const standbys = [...service.layer2].filter(other => !service.isLocal || service.endpoints.has(other))
-  const wait = service.whyWaitOutPause([node, ...standbys])
-  if (wait === undefined || isForAll) {
-    const isSlowedByFlag = wait === undefined || ms > MAX_PAUSE_MS
-    return { ms, cause: 'its address moves to another node', fix: isSlowedByFlag ? fasterDetection(facts) : undefined }
-  }
+  const wait = whyWaitOutPause({
+    services: service.sharers,
+    nodes: [node, ...standbys],
+    reportOf: name => ({ keepsConnections: facts.keepsConnections(name) || undefined }),
+  })
+  if (wait === undefined || isForAll) return { ms, cause: moves, remedies: [defaultDetection] }
   const cause = `its address moves when a pause is ruled out, because ${wait.message}`
-  return { ms: MAX_PAUSE_MS, wait, cause, fix: wayToKeepConnections(wait, facts) }
+  return { ms: MAX_PAUSE_MS, wait, cause, remedies: [mendedAgent, highAvailability] }
 }
 
-function wayToKeepConnections({ code }: WaitReason, facts: Facts): string | undefined {
-  if (code !== 'connectionsNotKept' || !facts.hasNetfilter) return undefined
-  const isOff = facts.protections.get('keepConnections')!.state === 'off'
-  return isOff
-    ? 'turn on highAvailability'
-    : "mend what the line keepConnections in the log of that node's speaker names"
-}
-
-function untilRouteIsDropped(node: string, service: ServiceFacts, facts: Facts): Delay {
-  const router = service.bgp.get(node)
-  if (router === undefined)
-    return { ms: DEFAULT_HOLD_MS, isUnknown: true, cause: "the state of the node's BGP sessions was not read" }
-  const cause = `${keepRoutes([router])} ${router.duration}`
-  return withoutStandby(node, 'bgp', service, facts) ?? { ms: router.ms, cause, fix: router.remedies[0] }
+function untilRouteIsDropped(node: string, service: ServiceFacts): Delay {
+  const routers = service.bgp.get(node)
+  if (routers === undefined)
+    return { ms: 0, cause: 'routers must drop its routes', unknowns: ["the state of the node's BGP sessions"] }
+  const slowest = routers.reduce((a, b) => (b.ms > a.ms ? b : a))
+  const cause = `${keepRoutes([slowest])} ${slowest.duration}`
+  return withoutStandby(node, 'bgp', service) ?? { ms: slowest.ms, cause, remedies: slowest.remedies.map(timerChange) }
 }
 
 /** The Service has Pods on other nodes too. The fastest protection that covers it decides. */
 function untilPodsAreAvoided(node: string, service: ServiceFacts, facts: Facts): Delay {
   const { protections, detection } = facts
-  const avoidance = protections.get('avoidDeadNodes')!
   // Speakers probe the node from its first silence on, so a longer detection time includes the probe.
-  const verdictMs = Math.max(detection.ms, DEFAULT_DETECTION_MS + CONNECT_MS)
-  const bySpeakers = { isUnknown: detection.unknown !== undefined, fix: fasterDetection(facts) }
-  const doubt = detection.unknown === undefined ? '' : `, and ${detection.unknown}`
-  // A client that session affinity has bound to a dead Pod stays with it.
-  if (avoidance.state === 'on' && !service.hasAffinity)
-    return { ...bySpeakers, ms: verdictMs, cause: `the node agents avoid its Pods there${doubt}` }
+  const verdict = untilNoticed(Math.max(detection.ms, DEFAULT_DETECTION_MS + CONNECT_MS), facts)
+  const uncovered = whyNotAvoided(node, service)
+  if (uncovered === undefined && protections.avoidDeadNodes === 'on')
+    return { ...verdict, cause: 'the node agents avoid its Pods there', remedies: [defaultDetection] }
+  if (uncovered === undefined && protections.avoidDeadNodes === 'unknown')
+    return { ms: 0, cause: 'its Pods there must be avoided', unknowns: ['whether the node agents avoid dead nodes'] }
 
   const slower = isRemovedFast(node, service, facts)
-    ? { ...bySpeakers, ms: removalMs(node, verdictMs, facts), cause: `the controller removes its Pods there${doubt}` }
+    ? untilControllerRemoves(node, verdict, facts)
     : untilKubernetesRemoves(node, service, facts)
-  if (avoidance.state === 'unknown')
-    return { ms: slower.ms, isUnknown: true, cause: 'it is not known whether the node agents avoid dead nodes' }
-  return { ...slower, fix: protectionToAdd(node, service, facts) ?? slower.fix }
+  const hasAgents = protections.avoidDeadNodes !== 'off'
+  const exception = uncovered && hasAgents ? `; the node agents do not fully cover a Service with ${uncovered}` : ''
+  return { ...slower, cause: slower.cause + exception }
+}
+
+/** The node agent's own decision. A Pod has an endpoint for each address family. */
+function whyNotAvoided(node: string, { resource, endpoints }: ServiceFacts): string | undefined {
+  const families = resource.spec?.ipFamilies?.length ?? 1
+  const dead = endpoints.get(node)!.length
+  let all = 0
+  for (const { length } of endpoints.values()) all += length
+  return whyNotRedirected(resource, dead / families, (all - dead) / families)
 }
 
 function isRemovedFast(node: string, service: ServiceFacts, facts: Facts): boolean {
   return (
-    facts.protections.get('fastEndpointRemoval')!.state === 'on' &&
+    facts.protections.fastEndpointRemoval === 'on' &&
     !takesControlPlane(node, facts) &&
     facts.controllers.some(other => other !== node) &&
-    arePodsRemoved(service, node, facts)
+    service.endpoints.get(node)!.every(({ targetRef }) => service.removedPods(node).has(targetRef?.uid ?? ''))
   )
 }
 
-function removalMs(node: string, verdictMs: number, facts: Facts): number {
-  const pauseMs = msUntilPauseIsRuledOut({ code: 'unreachable', message: '' }, facts.removalDelayMs)
+function untilControllerRemoves(node: string, verdict: Time, facts: Facts): Delay {
+  const pauseMs = Math.max(0, msUntilPauseIsRuledOut(UNREACHABLE, facts.removalDelayMs))
   // With this option the controller writes the EndpointSlices itself.
-  const writesSlices = facts.protections.get('removeBackendEndpoints')!.state === 'on'
-  return verdictMs + Math.max(0, pauseMs) + (writesSlices ? 0 : electionMs(node, facts)) + PROXY_SYNC_MS
+  const writesSlices = facts.protections.removeBackendEndpoints === 'on'
+  const time = sum(verdict, { ms: pauseMs + PROXY_SYNC_MS }, writesSlices ? { ms: 0 } : untilLeaderWorks(node, facts))
+  return { ...time, cause: 'the controller removes its Pods there', remedies: [highAvailability, defaultDetection] }
 }
 
 function untilKubernetesRemoves(node: string, service: ServiceFacts, facts: Facts): Delay {
+  const stay = 'its Pods there stay endpoints'
   if (service.ignoresReadiness) {
-    const cause = 'its Pods there stay endpoints, because it publishes addresses that are not ready'
-    return { ms: Infinity, cause, fix: 'remove publishNotReadyAddresses' }
+    const cause = `${stay}, because it publishes addresses that are not ready`
+    return { ms: Infinity, cause, remedies: [highAvailability, followReadiness] }
   }
   if (takesControlPlane(node, facts)) {
-    const cause = 'its Pods there stay endpoints, because the control plane dies with the node'
-    return { ms: Infinity, cause, fix: `run the control plane on ${MIN_SERVERS} nodes` }
+    const cause = `${stay}, because ${controlPlaneLoss(facts)}`
+    return { ms: Infinity, cause, remedies: [highAvailability, moreServers] }
   }
-  const cause = `its Pods there stay endpoints until Kubernetes gives up on the node${controlPlaneDoubt(facts)}`
-  return { ms: notReadyMs(node, facts), cause, fix: 'set externalTrafficPolicy: Local' }
-}
-
-/** Undefined if no option that is off would help. */
-function protectionToAdd(node: string, service: ServiceFacts, facts: Facts): string | undefined {
-  const isOff = (name: string) => facts.protections.get(name)!.state === 'off'
-  if (!facts.hasMemberlist) return 'turn on memberlist and highAvailability'
-  const canAvoid = isOff('avoidDeadNodes') && !service.hasAffinity && facts.hasNetfilter
-  const canRemove = isOff('fastEndpointRemoval') && !takesControlPlane(node, facts) && !service.ignoresReadiness
-  if (!isOff('fastEndpointRemoval')) return canAvoid ? 'turn on avoidDeadNodes' : undefined
-  return canAvoid || canRemove ? 'turn on highAvailability' : undefined
+  const cause = `${stay} until Kubernetes gives up on the node`
+  return { ...untilNotReady(node, facts), cause, remedies: [highAvailability, localPolicy] }
 }
 
 /** The Service has no Pod on another node. */
-function untilPodIsReplaced(node: string, { key }: ServiceFacts, facts: Facts): Delay {
-  const { cluster, solePods } = facts.observed
-  const pod = solePods?.get(key)
+function untilPodIsReplaced(node: string, service: ServiceFacts, facts: Facts): Delay {
   const alone = 'it has no Pod on another node'
-  const obstacle = takesControlPlane(node, facts) ? 'the control plane dies too' : pod && whyNotReplaced(pod, cluster)
-  if (obstacle !== undefined) return { ms: Infinity, cause: `${alone}, and ${obstacle}`, fix: SECOND_POD }
-  const ms = notReadyMs(node, facts) + (pod === undefined ? DEFAULT_TOLERATION_MS : tolerationMsOf(pod))
-  const replaced = { ms, awaitsPod: true, fix: SECOND_POD } as const
-  if (pod === undefined) return { ...replaced, isUnknown: true, cause: `${alone}, and its Pod was not read` }
-  if (pod.spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim))
-    return { ...replaced, isUnknown: true, cause: `${alone}, and its Pod's volume may be tied to the node` }
-  return { ...replaced, cause: alone + controlPlaneDoubt(facts) }
+  const remedies = [podOnSecondNode]
+  const replacement = takesControlPlane(node, facts)
+    ? { obstacle: controlPlaneLoss(facts) }
+    : replacementOf(service, facts)
+  if ('obstacle' in replacement) return { ms: Infinity, cause: `${alone}, and ${replacement.obstacle}`, remedies }
+  return { ...sum(untilNotReady(node, facts), replacement), awaitsPod: true, cause: alone, remedies }
+}
+
+/** `ms` holds if the speakers' heartbeats work. */
+function untilNoticed(ms: number, { detection: { unknown } }: Facts): Time {
+  return unknown === undefined ? { ms } : { ms: 0, unknowns: [`how soon a death is noticed, because ${unknown}`] }
 }
 
 /** Until Kubernetes marks the node and its Pods as not ready. */
-function notReadyMs(node: string, facts: Facts): number {
-  return takesControlPlane(node, facts) ? Infinity : electionMs(node, facts) + NODE_GRACE_MS
+function untilNotReady(node: string, facts: Facts): Time {
+  return takesControlPlane(node, facts) ? { ms: Infinity } : sum(untilLeaderWorks(node, facts), { ms: NODE_GRACE_MS })
 }
 
 /** The leader among the controller managers may be on any server. */
-function electionMs(node: string, { servers }: Facts): number {
-  return servers?.has(node) ? LEADER_LEASE_MS : 0
+function untilLeaderWorks(node: string, { servers, leaderLeaseMs }: Facts): Time {
+  if (servers === undefined) return { ms: 0, unknowns: ['whether the control plane dies too'] }
+  if (!servers.working.has(node)) return { ms: 0 }
+  if (leaderLeaseMs !== undefined) return { ms: leaderLeaseMs }
+  return { ms: 0, unknowns: ['how long the Lease kube-system/kube-controller-manager lasts, because it was not read'] }
 }
 
 function takesControlPlane(node: string, { servers }: Facts): boolean {
-  return servers?.has(node) === true && servers.size < MIN_SERVERS
+  return servers?.working.has(node) === true && !servers.surviveLoss
 }
 
-function controlPlaneDoubt({ servers }: Facts): string {
-  return servers === undefined ? '; not known: whether the control plane dies too' : ''
+function controlPlaneLoss({ servers }: Facts): string {
+  return servers!.working.size > 1 ? 'the control plane loses its majority' : 'the control plane dies with the node'
 }
 
-function fasterDetection({ detection }: Facts): string | undefined {
-  return detection.ms > DEFAULT_DETECTION_MS ? 'remove --failure-detection-time' : undefined
+function sum(...times: Time[]): Time {
+  return {
+    ms: times.reduce((total, { ms }) => total + ms, 0),
+    unknowns: times.flatMap(({ unknowns = [] }) => unknowns),
+  }
 }

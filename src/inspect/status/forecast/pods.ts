@@ -1,20 +1,18 @@
-/** Where the ready Pods of each Service are, and what Kubernetes does with a Pod whose node has died. */
+/** Where the ready Pods of each Service are. */
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../../api/index.ts'
 import { serviceRefOf } from '../../../control/shared/dead-nodes/index.ts'
 import { memoized, memoizedByName } from '../../../core/collections/memoized.ts'
 import { groupBy } from '../../../core/collections/sets.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
-import { whyExcluded } from '../../diagnose/index.ts'
-import { whyDown } from '../../explain/index.ts'
+import type { ListOptions } from '../../../ports/index.ts'
 import { type Cluster, type LiveCluster, listKind, tried } from '../../source/index.ts'
 import { isSelected, type Selection } from '../observed.ts'
 
 type Endpoint = NonNullable<EndpointSliceResource['endpoints']>[number]
 export type ReadyEndpoints = ReadonlyMap<string | undefined, readonly Endpoint[]>
 
-/** Each Pod costs a request. A list of all Pods would take longer than all other lists together. */
-const MAX_PODS_READ = 100
-const UNREACHABLE_TAINT = 'node.kubernetes.io/unreachable'
+/** The selector of so many Services is in one URL, which proxies limit to about 8 KiB. */
+const SERVICES_PER_REQUEST = 100
 
 /** By the key of their Service. */
 export const slicesByService = memoized((slices: readonly EndpointSliceResource[]) =>
@@ -29,49 +27,60 @@ export const readyEndpointsOf = memoizedByName((key, slices: Cluster['endpointSl
   return groupBy(ready, ({ nodeName }) => nodeName)
 })
 
+/** The node that has all ready Pods of the Service, and their names. Undefined if there is no such node. */
+export function soleNodeOf(key: string, cluster: Cluster): { node: string; pods: string[] } | undefined {
+  const endpoints = readyEndpointsOf(key, cluster.endpointSlices)
+  const [node] = endpoints.keys()
+  if (node === undefined || endpoints.size > 1) return undefined
+  // A Pod has an endpoint for each address family.
+  const pods = new Set(endpoints.get(node)!.flatMap(({ targetRef }) => targetRef?.name ?? []))
+  return { node, pods: [...pods] }
+}
+
 /** For each load balancer Service whose ready Pods are all on one node, reads one of them if the user may. */
 export async function readSolePods(
   { kube }: Pick<LiveCluster, 'kube'>,
   cluster: Cluster,
   selection?: Selection,
 ): Promise<Map<string, PodResource>> {
+  const podNameOf = ({ metadata }: ServiceResource) => soleNodeOf(objectKey(metadata), cluster)?.pods[0]
+  const services = cluster.services.filter(
+    service =>
+      service.spec?.type === 'LoadBalancer' &&
+      selectorKeysOf(service).length > 0 &&
+      isSelected(service.metadata, selection) &&
+      podNameOf(service) !== undefined,
+  )
+  const lists = await Promise.all(batchesOf(services).map(batch => tried(listKind(kube, 'pods', queryFor(batch)))))
+  const listed = new Map(lists.flatMap(list => list ?? []).map(pod => [objectKey(pod.metadata), pod]))
   const pods = new Map<string, PodResource>()
-  async function read({ metadata }: ServiceResource, name: string): Promise<void> {
-    // The role for `status` allows `list`, and not `get`.
-    const where = { namespace: metadata.namespace, fieldSelector: `metadata.name=${name}` }
-    const pod = (await tried(listKind(kube, 'pods', where)))?.find(one => one.metadata.name === name)
-    if (pod !== undefined) pods.set(objectKey(metadata), pod)
+  for (const service of services) {
+    const pod = listed.get(objectKey({ namespace: service.metadata.namespace, name: podNameOf(service)! }))
+    if (pod !== undefined) pods.set(objectKey(service.metadata), pod)
   }
-
-  const requests: Promise<void>[] = []
-  for (const service of cluster.services) {
-    if (requests.length === MAX_PODS_READ) break
-    if (service.spec?.type !== 'LoadBalancer' || !isSelected(service.metadata, selection)) continue
-    const [onFirstNode, ...elsewhere] = readyEndpointsOf(objectKey(service.metadata), cluster.endpointSlices).values()
-    const name = onFirstNode?.[0]?.targetRef?.name
-    if (name !== undefined && elsewhere.length === 0) requests.push(read(service, name))
-  }
-  await Promise.all(requests)
   return pods
 }
 
-/** Why no Pod on another node replaces this one. The text follows the word "and". Undefined if one does. */
-export function whyNotReplaced(pod: PodResource, { snapshot: { nodes = [] } }: Cluster): string | undefined {
-  const { metadata, spec = {} } = pod
-  const owner = metadata.ownerReferences?.find(({ controller }) => controller)?.kind
-  if (owner === undefined) return 'no workload replaces its Pod'
-  // A StatefulSet waits until kubelet confirms that the old Pod has ended.
-  if (owner === 'StatefulSet' || owner === 'DaemonSet') return `a ${owner} does not replace the Pod of a dead node`
-  if (tolerationMsOf(pod) === Infinity) return 'its Pod tolerates an unreachable node without a limit'
-  const others = nodes.filter(node => node.metadata.name !== spec.nodeName)
-  const fits = others.some(node => !node.spec?.unschedulable && !whyDown(node) && !whyExcluded(spec, node))
-  return fits ? undefined : 'its Pod fits on no other node'
+function selectorKeysOf({ spec }: ServiceResource): string[] {
+  return Object.keys(spec?.selector ?? {}).sort()
 }
 
-/** How long Kubernetes leaves the Pod on a node that it has found unreachable. The first matching toleration counts. */
-export function tolerationMsOf({ spec }: PodResource): number {
-  const toleration = spec?.tolerations?.find(
-    ({ key, effect }) => (!key || key === UNREACHABLE_TAINT) && (!effect || effect === 'NoExecute'),
-  )
-  return toleration === undefined ? 0 : 1000 * Math.max(0, toleration.tolerationSeconds ?? Infinity)
+/** The selectors of a batch have the same keys. */
+function batchesOf(services: readonly ServiceResource[]): ServiceResource[][] {
+  const batches: ServiceResource[][] = []
+  for (const group of groupBy(services, service => selectorKeysOf(service).join()).values())
+    for (let start = 0; start < group.length; start += SERVICES_PER_REQUEST)
+      batches.push(group.slice(start, start + SERVICES_PER_REQUEST))
+  return batches
+}
+
+/**
+ * One request for the Pods of all Services of a batch. A request for each Service, or a list of all Pods, would take
+ * longer than all other lists together. The user may be limited to one namespace, so that is named if it can be.
+ */
+function queryFor(batch: readonly ServiceResource[]): ListOptions {
+  const valuesOf = (key: string) => new Set(batch.map(({ spec }) => spec?.selector?.[key]))
+  const terms = selectorKeysOf(batch[0]!).map(key => `${key} in (${[...valuesOf(key)].join()})`)
+  const [namespace, ...others] = new Set(batch.map(({ metadata }) => metadata.namespace))
+  return { namespace: others.length === 0 ? namespace : undefined, labelSelector: terms.join(), cached: true }
 }
