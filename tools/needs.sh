@@ -37,7 +37,7 @@ install_for_faults() {
 install_for_long() {
   install_for_cluster
   install_release_tools
-  install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus \
+  install_debian ipvsadm=ipvsadm serf=serf prometheus=prometheus \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
   (install_bird_2_17) || stop "the BIRD of Debian 13 could not be unpacked: see the message above"
   (install_nft_1_1) || stop "the nft of Debian 13 could not be unpacked: see the message above"
@@ -61,7 +61,8 @@ install_for_cluster() {
   install_oldest_node
   install_for_lab
   load_br_netfilter
-  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
+  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci dnsmasq=dnsmasq-base jq=jq ping=iputils-ping \
+    chromium=chromium
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"
   (install_radvd) || stop "radvd could not be unpacked: see the message above"

@@ -1,19 +1,20 @@
 /** The frame around the views. */
 import { FileDiff, FlaskConical, History, LayoutDashboard, type LucideIcon, Menu, Network } from 'lucide-preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import type { Model } from '../inspect/console/index.ts'
-import { type Live, useLive } from './live.tsx'
-import { Loading } from './parts/layout.tsx'
+import type { Entry, Model } from '../inspect/console/index.ts'
+import { type Live, useContact, useLive } from './live.tsx'
+import { Loading, Time } from './parts/layout.tsx'
 import { ICONS } from './parts/problems.tsx'
-import { Notice, StatusIcon } from './parts/status.tsx'
+import { StatusIcon } from './parts/status.tsx'
 import { linkTo, type Route, type View } from './route.ts'
 import { Search } from './search.tsx'
-import { figure } from './text.ts'
+import { whyStale } from './staleness.ts'
+import { duration, figure } from './text.ts'
 import { useRoute } from './use-route.tsx'
 import { LabView } from './views/lab.tsx'
 import { NodesView, NodeView } from './views/nodes.tsx'
 import { Overview } from './views/overview.tsx'
-import { PlanView } from './views/plan.tsx'
+import { type Draft, PlanView, useDraft } from './views/plan.tsx'
 import { PoolsView, PoolView } from './views/pools.tsx'
 import { RoutersView, RouterView } from './views/routers.tsx'
 import { ServiceView } from './views/service.tsx'
@@ -42,6 +43,7 @@ const ITEMS: readonly Item[] = [
 export function App() {
   const live = useLive()
   const route = useRoute()
+  const draft = useDraft() // it outlives its view, so that Back finds it again
   const items = ITEMS.filter(({ view }) => view !== 'lab' || live.lab)
   const current = items.find(({ view }) => view === route.view) ?? items[0]!
   const { model } = live
@@ -58,23 +60,33 @@ export function App() {
         {model && <Connection model={model} isConnected={live.isConnected} />}
       </header>
       <main key={place} class="stack">
-        <Staleness {...live} />
-        {model ? <Content route={route} model={model} live={live} /> : <Loading>Reading the cluster …</Loading>}
+        {model ? (
+          <Content route={route} model={model} live={live} draft={draft} />
+        ) : (
+          <Loading>Reading the cluster …</Loading>
+        )}
       </main>
-      <Announcer {...live} />
+      <Announcer last={model?.timeline.at(-1)} />
     </>
   )
 }
 
-function Content({ route, model, live }: { readonly route: Route; readonly model: Model; readonly live: Live }) {
+interface ContentProps {
+  readonly route: Route
+  readonly model: Model
+  readonly live: Live
+  readonly draft: Draft
+}
+
+function Content({ route, model, live, draft }: ContentProps) {
   const { view, name } = route
   const shown = { model, name }
   if (view === 'services') return name ? <ServiceView {...shown} /> : <ServicesView model={model} />
   if (view === 'nodes') return name ? <NodeView {...shown} /> : <NodesView model={model} />
   if (view === 'pools') return name ? <PoolView {...shown} /> : <PoolsView model={model} />
   if (view === 'bgp') return name ? <RouterView {...shown} /> : <RoutersView model={model} />
-  if (view === 'plan') return <PlanView />
-  if (view === 'timeline') return <TimelineView entries={live.timeline} />
+  if (view === 'plan') return <PlanView draft={draft} />
+  if (view === 'timeline') return <TimelineView entries={model.timeline} />
   if (view === 'lab' && live.lab) return <LabView lab={live.lab} model={model} />
   return <Overview model={model} />
 }
@@ -119,27 +131,34 @@ function Navigation({ items, current, model }: NavigationProps) {
 
 function Connection({ model, isConnected }: { readonly model: Model; readonly isConnected: boolean }) {
   const { server, namespace, lost } = model.cluster[0]!
-  const isLive = isConnected && lost === undefined
+  const contact = useContact()
+  const now = Date.now()
+  const why = whyStale(contact, { isConnected, lost }, now)
+  if (why === undefined)
+    return (
+      <p class="connection with-icon">
+        <StatusIcon status="pass" isSilent />
+        <span>
+          <b>Live</b> · {server} · {namespace}
+        </span>
+      </p>
+    )
   return (
-    <p class="connection with-icon">
-      <StatusIcon status={isLive ? 'pass' : 'unknown'} isSilent />
+    <p class="connection notice warn">
+      <StatusIcon status="warn" isSilent />
       <span>
-        <b>{isLive ? 'Live' : 'Not up to date'}</b> · {server} · {namespace}
+        <b role="alert">
+          Out of date since <Time at={contact.currentAt} />
+        </b>{' '}
+        ({duration(now - contact.currentAt)}): {why}
       </span>
     </p>
   )
 }
 
-function Staleness({ model, isConnected }: Live) {
-  if (model === undefined) return null
-  const why = isConnected ? model.cluster[0]!.lost : 'metallbctl ui does not answer'
-  return why === undefined ? null : <Notice status="warn">This is the last known state: {why}</Notice>
-}
-
 /** Tells people who use a screen reader what moves. */
-function Announcer({ timeline }: Live) {
+function Announcer({ last }: { readonly last: Entry | undefined }) {
   const [first] = useState(Date.now)
-  const last = timeline.at(-1)
   return (
     <p class="unseen" aria-live="polite">
       {last !== undefined && last.at > first ? `${last.about}: ${last.text}` : ''}

@@ -1,7 +1,8 @@
 /** Receives data from the server, as long as the page can be seen. */
 import { useEffect, useState } from 'preact/hooks'
-import type { AddressUse, Changes, Entry, Model, ServicePath } from '../inspect/console/index.ts'
+import type { AddressUse, Changes, Model, ServicePath } from '../inspect/console/index.ts'
 import { inOrder, withChanges } from './model.ts'
+import { type Contact, NO_SERVER } from './staleness.ts'
 import type { LaneEvent } from './views/outage.ts'
 
 /** A lab that the page may break. */
@@ -13,31 +14,37 @@ export interface Live {
   /** Absent for a real cluster. */
   readonly lab?: Lab | null
   readonly model: Model | undefined
-  /** Oldest first. */
-  readonly timeline: readonly Entry[]
   readonly isConnected: boolean
 }
 
 type Handlers = Readonly<Record<string, (value: never) => void>>
 
-/**
- * Opens a stream, and closes it while the page is hidden: browsers allow six of them for all pages of a server. The
- * browser connects again by itself.
- */
-function follow(url: string, handlers: Handlers, onState: (isOpen: boolean) => void = () => {}): () => void {
-  let source: EventSource | undefined
+const RECONNECT_MS = 1000
+
+/** Keeps a stream open while the page can be seen. For a hidden page, nobody has to query the speakers. */
+function follow(path: string, handlers: Handlers, onClose: () => void = () => {}): () => void {
+  let socket: WebSocket | undefined
+  let retry: number | undefined
   const close = () => {
-    source?.close()
-    source = undefined
+    clearTimeout(retry)
+    if (socket === undefined) return
+    socket.onclose = null
+    socket.close()
+    socket = undefined
+    onClose()
   }
   const open = () => {
     if (document.hidden) return close()
-    if (source !== undefined) return
-    source = new EventSource(url)
-    source.onopen = () => onState(true)
-    source.onerror = () => onState(false)
-    for (const [event, handle] of Object.entries(handlers))
-      source.addEventListener(event, ({ data }) => handle(JSON.parse(data) as never))
+    if (socket !== undefined) return
+    socket = new WebSocket(new URL(path, location.href).href.replace(/^http/, 'ws'))
+    socket.onmessage = ({ data }) => {
+      const { event, value } = JSON.parse(data) as { event: string; value: never }
+      handlers[event]?.(value)
+    }
+    socket.onclose = () => {
+      close()
+      retry = setTimeout(open, RECONNECT_MS)
+    }
   }
   open()
   document.addEventListener('visibilitychange', open)
@@ -48,18 +55,32 @@ function follow(url: string, handlers: Handlers, onState: (isOpen: boolean) => v
 }
 
 export function useLive(): Live {
-  const [live, setLive] = useState<Live>({ model: undefined, timeline: [], isConnected: false })
+  const [live, setLive] = useState<Live>({ model: undefined, isConnected: false })
   useEffect(() => {
     const set = (change: (before: Live) => Partial<Live>) => setLive(before => ({ ...before, ...change(before) }))
     const handlers = {
       lab: (lab: Lab | null) => set(() => ({ lab })),
-      model: (model: Model) => set(() => ({ model: inOrder(model), timeline: [] })),
+      model: (model: Model) => set(() => ({ model: inOrder(model), isConnected: true })),
       changes: (changes: Changes) => set(({ model }) => ({ model: model && withChanges(model, changes) })),
-      timeline: (entries: Entry[]) => set(({ timeline }) => ({ timeline: [...timeline, ...entries].slice(-1000) })),
     }
-    return follow('events', handlers, isConnected => set(() => ({ isConnected })))
+    return follow('events', handlers, () => set(() => ({ isConnected: false })))
   }, [])
   return live
+}
+
+/** Draws its component again every second, also when no message arrives. */
+export function useContact(): Contact {
+  const [contact, setContact] = useState<Contact>(() => ({ heardAt: Date.now(), currentAt: Date.now() }))
+  useEffect(() => {
+    const timer = setInterval(() => setContact(last => ({ ...last })), 1000)
+    const age = (ms: number) => setContact({ heardAt: Date.now(), currentAt: Date.now() - ms })
+    const close = follow('contact', { age })
+    return () => {
+      clearInterval(timer)
+      close()
+    }
+  }, [])
+  return contact
 }
 
 /** The path of a Service, or why there is none. */
@@ -106,25 +127,38 @@ export interface PathEvents {
   readonly next?: string
 }
 
+/** Gets each event once. Its functions must stay the same. */
+export interface LaneListener {
+  onEvents(events: readonly LaneEvent[]): void
+  /** Events are missed from now on. */
+  onClose(): void
+}
+
 /** What happens on the path to an address, in the last seconds. */
-export function useLanes(address: string): PathEvents {
+export function useLanes(address: string, { onEvents, onClose }: LaneListener): PathEvents {
   const [path, setPath] = useState<PathEvents>({ events: [] })
   useEffect(() => {
-    setPath({ events: [] })
     if (address === '') return
-    const add = (news: LaneEvent[]) =>
+    const lanes = (news: LaneEvent[]) => {
+      onEvents(news)
       setPath(({ events, next }) => ({
         events: [...events.filter(({ at }) => at > Date.now() - KEPT_MS), ...news],
         next: news.findLast(({ lane }) => lane === 'arp')?.node ?? next,
       }))
-    return follow(`lanes?address=${encodeURIComponent(address)}`, { lanes: add })
-  }, [address])
+    }
+    return follow(`lanes?address=${encodeURIComponent(address)}`, { lanes }, () => {
+      onClose()
+      setPath({ events: [] })
+    })
+  }, [address, onEvents, onClose])
   return path
 }
 
 /** @throws Error with the server's words */
 export async function post<T>(path: string, body = ''): Promise<T> {
-  const response = await fetch(path, { method: 'POST', body })
+  const response = await fetch(path, { method: 'POST', body }).catch(() => {
+    throw new Error(NO_SERVER)
+  })
   if (!response.ok) throw new Error(await response.text())
   return (await response.json()) as T
 }

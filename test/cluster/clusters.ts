@@ -40,7 +40,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     apiPort: 16443,
     scenarios: ['enforced-policies', 'k3s-like'],
   },
-  { name: 'api', nodes: 1, proxy: 'nftables', scenarios: ['kube-api'] },
+  { name: 'api', nodes: 1, proxy: 'nftables', scenarios: ['kube-api', 'console'] },
   { name: 'files', nodes: 1, proxy: 'nftables', scenarios: ['sequences', 'files'] },
   { name: 'deploy', nodes: 3, proxy: 'nftables', images: 'none', scenarios: ['deploy'] },
   {

@@ -51,14 +51,15 @@ function leavesItsBox({ text, box }: Line): boolean {
 }
 
 function overlaps(lines: readonly Line[]): string[] {
-  const floats = ({ text }: Line) => text.parentElement!.closest('.results') !== null
+  // The page scrolls behind its top bar, and the results of a search float above both.
+  const layerOf = ({ text }: Line) => text.parentElement!.closest('.results, .top')
   const meet = ({ box: a }: Line, { box: b }: Line) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK
   return lines.flatMap((one, index) =>
     lines
       .slice(index + 1)
-      .filter(other => meet(one, other) && floats(one) === floats(other))
+      .filter(other => meet(one, other) && layerOf(one) === layerOf(other))
       .map(other => `overlap: ${one.text.data} and ${other.text.data}`),
   )
 }

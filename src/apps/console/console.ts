@@ -1,7 +1,9 @@
 /** Wires the parts of the console: the watches, what the page shows, and its server. */
+import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type ConsoleSources, openConsole } from '../../inspect/console/index.ts'
 import type { Installation } from '../cli/installation.ts'
+import { CONFIRM_EVERY_MS, Contact } from './contact.ts'
 import { type LabControls, labRoutes } from './lab-routes.ts'
 import { servePage } from './server.ts'
 import { type RunningWatches, startWatches } from './watches.ts'
@@ -34,6 +36,7 @@ export async function serveConsole(
   const shown = await openConsole(given, watches)
   const { feed } = shown
   watches.onChange(() => feed.touch())
+  const contact = new Contact(watches)
   const ofLab = labRoutes(lab, shown.addresses)
   const server = await servePage(
     port,
@@ -49,26 +52,34 @@ export async function serveConsole(
           )
           return close
         },
+        contact: (_query, send) => contact.follow(send),
         path: (query, send) => shown.followPath(query.get('service') ?? '', send),
         ...ofLab.streams,
       },
       actions: {
         try: (_body, query) => shown.tryPath(query.get('service') ?? ''),
-        plan: async text => shown.preview(text),
+        plan: async files => shown.preview(JSON.parse(files)),
         address: async text => shown.lookUp(text),
         ...ofLab.actions,
       },
     },
     onAddress,
   )
-  const polling = shown.polls.map(async ({ everyMs, poll }) => {
+  const repeat = async (everyMs: number, work: () => Promise<void>) => {
     while (!signal.aborted) {
-      await poll()
-      feed.touch() // also notices that the API server is silent
+      await work()
       await pause(everyMs, undefined, { signal }).catch(() => {})
     }
-  })
-  await Promise.all(polling)
+  }
+  const polling = shown.polls.map(({ everyMs, poll }) =>
+    repeat(everyMs, async () => {
+      await poll()
+      feed.touch() // also notices that a watch has failed
+    }),
+  )
+  const confirming = repeat(CONFIRM_EVERY_MS, () => contact.confirm())
+  // Ctrl-C does not wait for an API server that hangs.
+  await Promise.race([once(signal, 'abort'), confirming, ...polling])
   server.close()
   feed.stop()
 }

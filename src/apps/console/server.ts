@@ -3,13 +3,18 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import type { Duplex } from 'node:stream'
+import { WebSocketServer } from 'ws'
 import { guarded } from '../../adapters/http/index.ts'
 import type { Send } from '../../inspect/console/index.ts'
 import { PageAccess } from './access.ts'
 import { pageFiles } from './page-files.ts'
 
 export interface Routes {
-  /** Streams by path. The function that they return is called when the page has closed the stream. */
+  /**
+   * Streams by path. The function that they return is called when the page has closed the stream. They are WebSockets,
+   * because a browser allows all its windows together only six HTTP connections to a server.
+   */
   readonly streams: Readonly<Record<string, (query: URLSearchParams, send: Send) => () => void>>
   /** Requests with a body by path. They resolve with the value to answer, or reject with an error for the user. */
   readonly actions: Readonly<Record<string, (body: string, query: URLSearchParams) => Promise<unknown>>>
@@ -27,8 +32,6 @@ const HEADERS = {
 
 /** More than any manifest that the API server would take. */
 const MAX_BODY_BYTES = 4 * 1024 * 1024
-/** Shows the page, and proxies in between, that the stream is alive. */
-const HEARTBEAT_MS = 15_000
 
 export interface PageServer {
   close(): void
@@ -39,7 +42,8 @@ export interface PageServer {
  * port is taken
  */
 export async function servePage(port: number, routes: Routes, onAddress: (url: string) => void): Promise<PageServer> {
-  const server = createServer(guarded(handle))
+  const server = createServer(guarded(handle)).on('upgrade', openStream)
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: 1 }) // the page sends nothing
   const { html, script, style } = pageFiles()
   const files: Readonly<Record<string, readonly [type: string, text: string]>> = {
     '': ['text/html; charset=utf-8', html],
@@ -59,19 +63,29 @@ export async function servePage(port: number, routes: Routes, onAddress: (url: s
       return
     }
     const { file } = admission
-    const query = new URL(request.url!, 'http://localhost').searchParams
     if (request.method === 'GET' && Object.hasOwn(files, file)) {
       const [type, text] = files[file]!
       return reply(response, 200, text, type)
     }
-    if (request.method === 'GET' && Object.hasOwn(routes.streams, file))
-      return stream(response, send => routes.streams[file]!(query, send))
     if (request.method === 'POST' && Object.hasOwn(routes.actions, file)) {
       const body = await bodyOf(request)
       if (body === undefined) return reply(response, 413, 'The text is longer than 4 MiB.\n')
-      return await act(response, () => routes.actions[file]!(body, query))
+      return await act(response, () => routes.actions[file]!(body, queryOf(request)))
     }
     reply(response, 404, 'There is no such page.\n')
+  }
+
+  function openStream(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    const admission = access.admit(request, portOf())
+    if (admission.kind !== 'page' || !Object.hasOwn(routes.streams, admission.file)) {
+      socket.on('error', () => {}).end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n', () => socket.destroy())
+      return
+    }
+    const open = routes.streams[admission.file]!
+    sockets.handleUpgrade(request, socket, head, page => {
+      const close = open(queryOf(request), (event, value) => page.send(JSON.stringify({ event, value })))
+      page.on('close', close).on('error', () => page.terminate())
+    })
   }
 
   server.listen(port, '127.0.0.1')
@@ -81,6 +95,7 @@ export async function servePage(port: number, routes: Routes, onAddress: (url: s
     close: () => {
       server.close()
       server.closeAllConnections()
+      for (const page of sockets.clients) page.terminate()
     },
   }
 }
@@ -97,15 +112,8 @@ async function act(response: ServerResponse, run: () => Promise<unknown>): Promi
   }
 }
 
-function stream(response: ServerResponse, open: (send: Send) => () => void): void {
-  response.writeHead(200, { ...HEADERS, 'content-type': 'text/event-stream' })
-  const send: Send = (event, value) => void response.write(`event: ${event}\ndata: ${JSON.stringify(value)}\n\n`)
-  const close = open(send)
-  const beating = setInterval(() => response.write(':\n\n'), HEARTBEAT_MS)
-  response.on('close', () => {
-    clearInterval(beating)
-    close()
-  })
+function queryOf({ url }: IncomingMessage): URLSearchParams {
+  return new URL(url!, 'http://localhost').searchParams
 }
 
 /** Undefined if it is too long. */

@@ -9,6 +9,8 @@ import { silent } from '../../ports/index.ts'
 export interface RunningWatches extends Watches {
   /** Calls the listener after each change of any object. */
   onChange(listener: () => void): void
+  /** Whether the API server answers a request now, and no watch has missed changes. */
+  areCurrent(): Promise<boolean>
   stop(): Promise<void>
 }
 
@@ -26,6 +28,13 @@ export function startWatches(client: KubeClient): RunningWatches {
     },
     errorOf: ({ plural }) => informers.status().find(({ type }) => type === plural)?.error,
     onChange: listener => listeners.add(listener),
+    async areCurrent() {
+      if (informers.status().length === 0) return true // the user may list nothing
+      if (await informers.roundTrip()) return !informers.isBehind()
+      // The next request may reach another server, while the watches would stay with the one that hangs.
+      informers.reconnect()
+      return false
+    },
     stop: () => informers.stop(),
   }
 }

@@ -7,15 +7,22 @@ import { parseObjects, usable } from '../files/index.ts'
 import { previewSteps, runInSlices, type ShownPreview } from '../plan/index.ts'
 import type { Cluster, LiveCluster } from '../source/index.ts'
 
-/** `text` is YAML or JSON. @throws UnreadableFile, Failed */
-export async function previewText(
-  text: string,
+export interface ChangeFile {
+  /** Messages name it. */
+  readonly name: string
+  /** YAML or JSON. */
+  readonly text: string
+}
+
+/** @throws UnreadableFile, Failed */
+export async function previewFiles(
+  files: readonly ChangeFile[],
   cluster: Cluster,
   { namespace, clock }: Pick<LiveCluster, 'namespace' | 'clock'>,
   options: ExplainOptions,
 ): Promise<ShownPreview> {
-  const { objects, dropped } = usable(parseObjects(text, 'line'))
-  if (objects.length === 0) throw new Failed('There are no Kubernetes objects in the text.')
+  const { objects, dropped } = usable(files.flatMap(({ name, text }) => parseObjects(text, name)))
+  if (objects.length === 0) throw new Failed(`${files.map(({ name }) => name).join(', ')}: no Kubernetes objects`)
   const preview = await runInSlices(previewSteps(cluster, objects, namespace, options, 'short'), clock)
   if (preview.kind !== 'preview') {
     const what = preview.before ? 'Even without the change, the configuration' : 'With the change, the configuration'

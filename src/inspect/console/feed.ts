@@ -5,14 +5,13 @@ import { changesBetween } from './changes.ts'
 import { GracePeriod } from './grace-period.ts'
 import { type Model, modelOf, type Observed } from './model.ts'
 import { Quarantine } from './quarantine.ts'
-import { type Entry, happeningsBetween } from './timeline.ts'
+import { Timeline } from './timeline.ts'
 
 /** Sends an event to one open page. */
 export type Send = (event: string, value: unknown) => void
 
 /** Changes within this time reach the page together. */
 const GATHER_MS = 50
-const MAX_TIMELINE_ENTRIES = 1000
 
 export class Feed {
   readonly #observe: () => Observed
@@ -22,9 +21,8 @@ export class Feed {
   readonly #quarantine = new Quarantine()
   readonly #pages = new Set<Send>()
   readonly #listeners = new Set<() => void>()
+  readonly #timeline = new Timeline()
   #model: Model
-  #timeline: Entry[] = []
-  #count = 0
   #due: Timer | undefined
   /** With thousands of Services in motion, a refresh must not follow the other without a pause. */
   #tookMs = 0
@@ -52,12 +50,9 @@ export class Feed {
     const [before, observed, at] = [this.#model, this.#observe(), this.#clock.now()]
     const smooth = modelOf(observed, this.#options, rows => this.#gracePeriod.smooth(before.services, rows, began))
     const quarantined = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
-    const after = { ...smooth, quarantined }
+    const after = { ...smooth, quarantined, timeline: this.#timeline.update(before, smooth, at) }
     const changes = changesBetween(before, after)
     if (changes !== undefined) this.#send('changes', changes)
-    const entries = happeningsBetween(before, after).map(one => ({ ...one, id: ++this.#count, at }))
-    if (entries.length > 0) this.#send('timeline', entries)
-    this.#timeline = [...this.#timeline, ...entries].slice(-MAX_TIMELINE_ENTRIES)
     this.#model = after
     for (const listener of this.#listeners) listener()
     this.#tookMs = this.#clock.monotonic() - began
@@ -70,7 +65,6 @@ export class Feed {
   /** Sends everything, and then each change. Returns a function that ends this. */
   open(send: Send): () => void {
     send('model', this.#model)
-    send('timeline', this.#timeline)
     this.#pages.add(send)
     return () => void this.#pages.delete(send)
   }

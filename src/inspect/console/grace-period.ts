@@ -2,7 +2,7 @@
 
 import type { ServiceRow } from '../status/index.ts'
 
-/** A new owner deletes the status of the former one, and then writes its own. */
+/** A former owner that still runs may delete its status before the new one has written its own. */
 const GRACE_MS = 2000
 
 export class GracePeriod {

@@ -10,6 +10,7 @@ export type {
   SessionRow,
   Span,
 } from '../status/index.ts'
+export type { ChangeFile } from './change-preview.ts'
 export { type Changes, changesBetween } from './changes.ts'
 export { Feed, type Send } from './feed.ts'
 export { GracePeriod } from './grace-period.ts'
@@ -23,4 +24,4 @@ export { type ConsoleSources, openConsole } from './open.ts'
 export { type PathStep, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
 export { Quarantine } from './quarantine.ts'
-export { type Entry, happeningsBetween } from './timeline.ts'
+export { type Entry, happeningsBetween, Timeline } from './timeline.ts'

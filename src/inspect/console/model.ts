@@ -17,6 +17,7 @@ import {
   statusOf,
 } from '../status/index.ts'
 import type { QuarantinedRow } from './quarantine.ts'
+import type { Entry } from './timeline.ts'
 
 /** Every row has an `id`, unique in its table. */
 export interface Rows {
@@ -33,6 +34,8 @@ export interface Rows {
   readonly pools: PoolRow
   /** Addresses in quarantine. */
   readonly quarantined: QuarantinedRow
+  /** Oldest first. */
+  readonly timeline: Entry
 }
 
 export type Model = { readonly [T in keyof Rows]: readonly Rows[T][] }
@@ -86,5 +89,6 @@ export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Pa
     problems: problems.map((problem, rank) => ({ ...problem, rank })),
     ...rows,
     quarantined: [],
+    timeline: [],
   }
 }

@@ -18,7 +18,7 @@ import {
   speakerPod,
   withMetadata,
 } from '../../testing/kubernetes/cluster-objects.ts'
-import { type Entry, type Feed, type Model, openConsole, type ServicePath } from './index.ts'
+import { type Feed, type Model, openConsole, type ServicePath } from './index.ts'
 
 const BLUE = pool('blue', ['192.0.2.0/24'])
 const WEB = service('web', '192.0.2.10')
@@ -56,7 +56,7 @@ function aPage() {
 function firstView(feed: Feed) {
   const page = aPage()
   feed.open(page.send)()
-  return Object.fromEntries(page.take()) as { model: Model; timeline: Entry[] }
+  return Object.fromEntries(page.take()) as { model: Model }
 }
 
 test('a page gets everything once, then what changes, and nothing after it is closed', async () => {
@@ -66,12 +66,12 @@ test('a page gets everything once, then what changes, and nothing after it is cl
   await refresh()
   assert.deepEqual(
     page.take().map(([event]) => event),
-    ['model', 'timeline'],
+    ['model'],
   )
   live.remove(WEB)
   await refresh()
   const text = 'was deleted, and released 192.0.2.10'
-  const entry = { id: 1, at: live.clock.now(), kind: 'address', isBad: false, about: 'default/web', text }
+  const entry = { id: '1', at: live.clock.now(), kind: 'address', isBad: false, about: 'default/web', text }
   const { summary, nodes, pools } = firstView(feed).model
   assert.deepEqual(page.take(), [
     [
@@ -81,16 +81,16 @@ test('a page gets everything once, then what changes, and nothing after it is cl
         nodes: { set: [{ ...nodes[0], layer2: 0 }], gone: [] },
         pools: { set: [{ ...pools[0], services: 0 }], gone: [] },
         services: { set: [], gone: ['default/web'] },
+        timeline: { set: [entry], gone: [] },
       },
     ],
-    ['timeline', [entry]],
   ])
   close()
   live.put(node('n2'))
   await refresh()
   assert.deepEqual(page.take(), [])
   assert.deepEqual(
-    firstView(feed).timeline.map(({ id, about }) => `${id} ${about}`),
+    firstView(feed).model.timeline.map(({ id, about }) => `${id} ${about}`),
     ['1 default/web', '2 n2'],
   )
 })
@@ -116,8 +116,8 @@ test('the timeline keeps the newest 1,000 entries', async () => {
   const { live, feed, refresh } = await consoleOf()
   live.put(...Array.from({ length: 1001 }, (_, index) => node(`new-${index}`)))
   await refresh()
-  const { timeline } = firstView(feed)
-  assert.deepEqual([timeline.length, timeline[0]?.id], [1000, 2])
+  const { timeline } = firstView(feed).model
+  assert.deepEqual([timeline.length, timeline[0]?.id], [1000, '2'])
 })
 
 test('the address of a deleted Service is shown in quarantine', async () => {
@@ -221,22 +221,24 @@ test('the addresses of all Services are known', async () => {
   assert.deepEqual(addresses(), ['192.0.2.10'])
 })
 
+const fileOf = (text: string) => [{ name: 'a.yaml', text }]
+
 test('a preview says what a text would change', async () => {
   const { preview } = await consoleOf()
-  const { changes, services, warnings } = await preview(JSON.stringify(pool('blue', ['198.51.100.0/24'])))
+  const { changes, services, warnings } = await preview(fileOf(JSON.stringify(pool('blue', ['198.51.100.0/24']))))
   assert.deepEqual([changes.map(({ what }) => what), services, warnings], [['addresses', 'layer2'], 1, []])
   assert.match(JSON.stringify(changes), /192\.0\.2\.10.*198\.51\.100\.0/)
 })
 
 test('a preview warns of a field that would be dropped', async () => {
   const { preview } = await consoleOf()
-  assert.match((await preview(JSON.stringify({ ...BLUE, spce: {} }))).warnings.join(), /unknown field "spce"/)
+  assert.match((await preview(fileOf(JSON.stringify({ ...BLUE, spce: {} })))).warnings.join(), /unknown field "spce"/)
 })
 
 const OVERLAPPING = pool('green', ['192.0.2.0/25'])
 const NO_PREVIEW: [name: string, present: KubeObject[], text: string, message: RegExp][] = [
-  ['a text without objects', [], '# nothing', /^There are no Kubernetes objects in the text/],
-  ['a text that is no object', [], 'kind: Service', /^line:1:1: not a Kubernetes object/],
+  ['a text without objects', [], '# nothing', /^a.yaml: no Kubernetes objects/],
+  ['a text that is no object', [], 'kind: Service', /^a.yaml:1:1: not a Kubernetes object/],
   [
     'an invalid change',
     [],
@@ -253,7 +255,7 @@ const NO_PREVIEW: [name: string, present: KubeObject[], text: string, message: R
 for (const [name, present, text, message] of NO_PREVIEW)
   test(`there is no preview of ${name}`, async () => {
     const { preview } = await consoleOf(...present)
-    await assert.rejects(preview(text), { message })
+    await assert.rejects(preview(fileOf(text)), { message })
   })
 
 test('an address is looked up, and any other text is refused', async () => {

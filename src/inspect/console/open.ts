@@ -5,7 +5,7 @@ import { type ExplainOptions, membersOf } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { factOf, followCluster, type LiveCluster, type Watches } from '../source/index.ts'
 import { lookUpAddress, type Observed, queryMembers, type RouterSessions, readScaling } from '../status/index.ts'
-import { previewText } from './change-preview.ts'
+import { type ChangeFile, previewFiles } from './change-preview.ts'
 import { Feed, type Send } from './feed.ts'
 import { currentPath, followPath } from './service-paths.ts'
 
@@ -74,7 +74,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
       followPath(key, send, feed, { live: { ...live, speakers }, cluster, options }),
     // Without a grace period, because probes take longer on some nodes.
     tryPath: (key: string) => currentPath(key, { live, cluster, options }, {}),
-    preview: (text: string) => previewText(text, cluster(), live, options),
+    preview: (files: readonly ChangeFile[]) => previewFiles(files, cluster(), live, options),
     /** @throws Failed */
     lookUp(text: string) {
       const address = parseAddress(text)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { GracePeriod, happeningsBetween, type Model, type ServiceRow } from './index.ts'
+import { GracePeriod, happeningsBetween, type Model, type ServiceRow, Timeline } from './index.ts'
 
 const EMPTY: Model = {
   cluster: [],
@@ -12,6 +12,7 @@ const EMPTY: Model = {
   services: [],
   pools: [],
   quarantined: [],
+  timeline: [],
 }
 const USUAL = {
   nodes: { id: 'n1' },
@@ -51,7 +52,11 @@ const CASES: Record<keyof typeof USUAL, Case[]> = {
       '! address web: lost its address 10.0.0.1, fd00::1',
       '! refusal web: pool blue is full',
     ],
-    [{ layer2: ['n1', 'n2'] }, { layer2: ['n2', 'n3'] }, 'owner web: 10.0.0.1, fd00::1 moved from n1, n2 to n2, n3'],
+    [
+      { layer2: ['n1', 'n2'] },
+      { layer2: ['n2', 'n3'] },
+      '! owner web: 10.0.0.1, fd00::1 moved from n1 to n3, and n2 still claims it',
+    ],
     [
       { layer2: ['n1'] },
       { problem: 'no node announces it' },
@@ -73,6 +78,34 @@ for (const table of ['nodes', 'sessions', 'services'] as const)
         lines,
       )
     })
+
+const MOVED = 'A moved from n1 to n2'
+const BOTH = '! n2 answers for A, and n1 still claims it'
+/** The owners at each second after the first model, in which n1 is the owner. */
+const MOVES: [name: string, owners: string[], ...lines: string[]][] = [
+  ['has begun', ['n1 n2'], `1 ${BOTH}`],
+  ['has ended', ['n1 n2', 'n2'], `1 ${MOVED}`],
+  ['is followed by another', ['n1 n2', 'n2', 'n2 n3', 'n3'], `1 ${MOVED}`, '3 A moved from n2 to n3'],
+  ['passes a third node', ['n1 n3', 'n1 n2 n3', 'n2 n3', 'n2'], `1 ${MOVED}`],
+  ['takes long', [...Array(11).fill('n1 n2'), 'n2'], `1 ${MOVED}, after 11s with more than one owner`],
+  ['is given up', ['n1 n2', 'n1'], `1 ${BOTH}`, '2 n2 no longer answers for A, and n1 still does'],
+  ['ends without an owner', ['n1 n2', ''], `1 ${BOTH}`, '2 ! n1, n2 no longer answers for A'],
+]
+for (const [name, owners, ...lines] of MOVES)
+  test(`the entries of a move that ${name}`, () => {
+    const modelWith = (nodes: string): Model => ({
+      ...EMPTY,
+      services: [{ id: 'web', addresses: ['A'], layer2: nodes.split(' ').filter(Boolean), bgp: [] }],
+    })
+    const timeline = new Timeline()
+    let model = modelWith('n1')
+    for (const [index, next] of owners.map(modelWith).entries())
+      model = { ...next, timeline: timeline.update(model, next, 1000 * (index + 1)) }
+    assert.deepEqual(
+      model.timeline.map(({ at, isBad, text }) => `${at / 1000} ${isBad ? '! ' : ''}${text}`),
+      lines,
+    )
+  })
 
 const UNANNOUNCED: ServiceRow = { ...USUAL.services, problem: 'no node announces it' }
 const BY_BGP: ServiceRow = { ...USUAL.services, bgp: ['n1'] }

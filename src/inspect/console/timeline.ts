@@ -1,7 +1,10 @@
 /** What happened between two models, in sentences. */
 
-import type { NodeRow, ServiceRow, SessionRow } from '../status/index.ts'
-import type { Model } from './model.ts'
+import { formatAge } from '../../core/text/age.ts'
+import type { NodeRow, Rows, ServiceRow, SessionRow } from '../status/index.ts'
+
+/** The tables of the model that the timeline tells of. */
+type Tables = Pick<Rows, 'nodes' | 'sessions' | 'services'>
 
 export interface Happening {
   readonly kind: 'address' | 'owner' | 'session' | 'node' | 'refusal'
@@ -14,12 +17,62 @@ export interface Happening {
 
 /** An entry of the timeline. */
 export interface Entry extends Happening {
-  readonly id: number
+  /** Counts up from 1. */
+  readonly id: string
   /** In milliseconds since 1970. */
   readonly at: number
 }
 
-export function happeningsBetween(before: Model, after: Model): Happening[] {
+const MAX_ENTRIES = 1000
+/** If two nodes have claimed an address for longer, the entry of its move says so. */
+const USUAL_OVERLAP_MS = 10_000
+
+/**
+ * A node that takes an address over writes its status first, and deletes that of a dead owner later. So a move begins
+ * with two owners, and its entry is rewritten when it ends.
+ */
+export class Timeline {
+  #count = 0
+  /** By Service: the entry of a move that has not ended, and the Service's row before it. */
+  readonly #moves = new Map<string, { readonly entry: Entry; readonly origin: ServiceRow }>()
+
+  /** The timeline of `before`, with what has happened since. `at` is in milliseconds since 1970. */
+  update(before: Tables & { readonly timeline: readonly Entry[] }, after: Tables, at: number): readonly Entry[] {
+    const happenings = happeningsBetween(before, after)
+    if (happenings.length === 0) return before.timeline
+    const byId = ({ services }: Tables) => new Map(services.map(row => [row.id, row]))
+    const [was, is] = [byId(before), byId(after)]
+    const entries = happenings.map(happening => {
+      const { kind, about } = happening
+      if (kind === 'owner') return this.#ofMove(happening, was.get(about), is.get(about)!, at)
+      if (kind === 'address') this.#moves.delete(about)
+      return this.#newEntry(happening, at)
+    })
+    const newest = new Map([...before.timeline, ...entries].map(entry => [entry.id, entry]))
+    return [...newest.values()].slice(-MAX_ENTRIES)
+  }
+
+  #ofMove(step: Happening, was: ServiceRow | undefined, is: ServiceRow, at: number): Entry {
+    const move = this.#moves.get(is.id)
+    const [whole] = move !== undefined && is.layer2.length > 0 ? ofOwner(move.origin, is) : []
+    const [entry, origin] =
+      move && whole ? [rewritten(move.entry, whole, at), move.origin] : [this.#newEntry(step, at), was]
+    if (is.layer2.length > 1 && origin !== undefined) this.#moves.set(is.id, { entry, origin })
+    else this.#moves.delete(is.id)
+    return entry
+  }
+
+  #newEntry(happening: Happening, at: number): Entry {
+    return { ...happening, id: String(++this.#count), at }
+  }
+}
+
+function rewritten({ id, at }: Entry, happening: Happening, now: number): Entry {
+  const overlap = now - at > USUAL_OVERLAP_MS ? `, after ${formatAge(now - at)} with more than one owner` : ''
+  return { ...happening, text: happening.text + overlap, id, at }
+}
+
+export function happeningsBetween(before: Tables, after: Tables): Happening[] {
   return [
     ...pairs(before.nodes, after.nodes).flatMap(([was, is]) => ofNode(was, is)),
     ...pairs(before.sessions, after.sessions).flatMap(([was, is]) => ofSession(was, is)),
@@ -78,12 +131,16 @@ function ofAddress(was: ServiceRow | undefined, { id: about, addresses, pool }: 
 }
 
 function ofOwner(was: ServiceRow | undefined, { id: about, addresses, layer2 }: ServiceRow): Happening[] {
-  const [before, after] = [was?.layer2.join(', ') ?? '', layer2.join(', ')]
-  if (before === after || addresses.length === 0) return []
+  const before = was?.layer2 ?? []
+  if (before.join() === layer2.join() || addresses.length === 0) return []
   const what = addresses.join(', ')
-  if (after === '') return [{ kind: 'owner', isBad: true, about, text: `${before} no longer answers for ${what}` }]
-  const text = before === '' ? `${after} answers for ${what}` : `${what} moved from ${before} to ${after}`
-  return [{ kind: 'owner', isBad: false, about, text }]
+  const came = layer2.filter(node => !before.includes(node)).join(', ')
+  const stayed = layer2.filter(node => before.includes(node)).join(', ')
+  const left = before.filter(node => !layer2.includes(node)).join(', ')
+  const make = (text: string): Happening[] => [{ kind: 'owner', isBad: layer2.length !== 1, about, text }]
+  if (came === '') return make(`${left} no longer answers for ${what}${stayed && `, and ${stayed} still does`}`)
+  const change = left === '' ? `${came} answers for ${what}` : `${what} moved from ${left} to ${came}`
+  return make(change + (stayed && `, and ${stayed} still claims it`))
 }
 
 function ofRefusal(was: ServiceRow | undefined, { id: about, addresses, problem, isPending }: ServiceRow): Happening[] {

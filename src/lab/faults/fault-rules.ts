@@ -15,8 +15,10 @@ export function faultRules({ groups, loss, oneWay }: LanFaults): string {
   const partitions = groups.flatMap((group, i) =>
     groups.filter((_, j) => j !== i).map(other => `iifname ${portSet(group)} oifname ${portSet(other)} drop`),
   )
+  // nft refuses a comparison with 100, which is beyond the range of the random number.
+  const chance = (percent: number) => (percent < 100 ? `numgen random mod 100 < ${percent} ` : '')
   const losses = [...loss].flatMap(([name, percent]) =>
-    ['iifname', 'oifname'].map(side => `${side} "${name}" numgen random mod 100 < ${percent} drop`),
+    ['iifname', 'oifname'].map(side => `${side} "${name}" ${chance(percent)}drop`),
   )
   const directed = oneWay.map(([from, to]) => `iifname "${from}" oifname "${to}" drop`)
   const rules = ['type filter hook forward priority 0; policy accept;', ...partitions, ...losses, ...directed]

@@ -2,7 +2,7 @@
 import { ChevronLeft, Inbox, LoaderCircle } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { figure } from '../text.ts'
+import { clock, figure } from '../text.ts'
 import type { Status } from './status.tsx'
 
 interface Parent {
@@ -84,6 +84,11 @@ export function Loading({ children }: Parent) {
       <p>{children}</p>
     </div>
   )
+}
+
+/** `at` is in milliseconds since 1970. */
+export function Time({ at }: { readonly at: number }) {
+  return <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
 }
 
 /** A bar. The text beside it has the figures. */

@@ -1,18 +1,16 @@
 /** Faults of a lab by the press of a button, and the failover that follows. */
 
 import type { ComponentChildren } from 'preact'
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Model, ServiceRow } from '../../inspect/console/index.ts'
-import { type Lab, post, useFaults, useLanes } from '../live.tsx'
+import { type Lab, useFaults } from '../live.tsx'
 import { Card, Empty, Heading } from '../parts/layout.tsx'
 import { ICONS } from '../parts/problems.tsx'
-import { Badge } from '../parts/status.tsx'
+import { Badge, Notice } from '../parts/status.tsx'
 import { stateOfNode } from '../statuses.ts'
-import { type Fault, Lanes } from './lanes.tsx'
-import { type LaneEvent, type Outage, outageSince } from './outage.ts'
-
-/** So long after a fault the drawing stands still, to be read. */
-const HOLD_AFTER_MS = 6000
+import { Lanes } from './lanes.tsx'
+import { isOver, MIN_WATCH_MS, outageText } from './outage.ts'
+import { type Trial, useTrial } from './use-trial.tsx'
 
 type Button = readonly [title: string, verb: string, args: (node: string, others: readonly string[]) => string[]]
 
@@ -30,28 +28,10 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
   const services = model.services.filter(one => (one.layer2.length > 0 || one.id === chosen) && ipv4Of(one) !== '')
   const service = services.find(({ id }) => id === chosen) ?? services[0]
   useLayoutEffect(() => choose(service?.id ?? ''), [service?.id])
-  const { events, next } = useLanes(ipv4Of(service))
+  const { events, next, trial, answer, act, forget } = useTrial(ipv4Of(service))
   const faults = useFaults()
-  const [fault, setFault] = useState<Fault>()
-  const [answer, setAnswer] = useState('')
-  /** The events of the drawing that stands still. The live ones expire. */
-  const [held, hold] = useState<readonly LaneEvent[]>()
-  const until = fault && fault.at + HOLD_AFTER_MS
-
-  useEffect(() => {
-    if (held !== undefined || until === undefined) return
-    if (events.some(({ at }) => at > until)) hold(events)
-  }, [events, held, until])
-
-  const follow = (newFault?: Fault) => {
-    hold(undefined)
-    setFault(newFault)
-  }
-  const act = async (verb: string, args: readonly string[]) => {
-    follow(verb === 'heal' ? undefined : { at: Date.now(), text: `${verb} ${args[0]}` })
-    setAnswer(`${verb} ${args.join(' ')} …`)
-    setAnswer(await post<string>('lab', JSON.stringify({ verb, args })).catch((error: Error) => error.message))
-  }
+  const held = trial?.held
+  const fault = trial?.isCaused ? { at: trial.outage.faultAt, text: trial.command } : undefined
   const heal = (
     <button type="button" class="primary" onClick={() => act('heal', [])}>
       Heal everything
@@ -60,7 +40,7 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
   const choice = service && (
     <div class="row">
       {held !== undefined && (
-        <button type="button" onClick={() => follow()}>
+        <button type="button" onClick={forget}>
           Go on
         </button>
       )}
@@ -69,7 +49,7 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
         value={service.id}
         onChange={({ currentTarget }) => {
           choose(currentTarget.value)
-          follow()
+          forget()
         }}
       >
         {services.slice(0, 100).map(({ id }) => (
@@ -91,19 +71,22 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
       </ul>
       <div class="row">
         {heal}
-        <output>{answer}</output>
+        <output>{answer.isError ? <Notice status="fail">{answer.text}</Notice> : answer.text}</output>
       </div>
       <Card title="A client’s path to a Service" aside={choice}>
         {service === undefined ? (
           <Empty>No node answers for an address yet.</Empty>
         ) : (
           <div class="padded stack">
-            <p aria-live="polite" aria-busy={fault !== undefined && held === undefined}>
-              {fault === undefined
-                ? 'A client sends 20 requests a second. Cause a fault at the node that answers.'
-                : `${fault.text}: ${words(outageSince(fault.at, held ?? events))}`}
+            <p aria-live="polite" aria-busy={trial !== undefined && !isOver(trial.outage)}>
+              {textOf(trial)}
             </p>
-            <Lanes nodes={lab.nodes} events={held ?? events} fault={fault} until={held && until} />
+            <Lanes
+              nodes={lab.nodes}
+              events={held ?? events}
+              fault={fault}
+              until={held && trial.outage.faultAt + MIN_WATCH_MS}
+            />
           </div>
         )}
       </Card>
@@ -164,12 +147,7 @@ function ipv4Of(service: ServiceRow | undefined): string {
   return service?.addresses.find(text => !text.includes(':')) ?? ''
 }
 
-function words({ failed, longestMs, electedAfter, arpAfter }: Outage): string {
-  const parts = [
-    ...(electedAfter === undefined ? [] : [`the next node decides after ${electedAfter} ms`]),
-    ...(arpAfter === undefined ? [] : [`the client's ARP table follows after ${arpAfter} ms`]),
-    `${failed} requests fail`,
-    `the longest time without an answer is ${longestMs} ms`,
-  ]
-  return `${parts.join(', ')}.`
+function textOf(trial: Trial | undefined): string {
+  if (trial === undefined) return 'A client sends 20 requests a second. Cause a fault at the node that answers.'
+  return `${trial.command}: ${trial.isCaused ? outageText(trial.outage) : 'the lab has not answered yet.'}`
 }

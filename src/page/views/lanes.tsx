@@ -9,7 +9,7 @@ const TOP = 18
 const LABEL = 130
 const LABEL_TEXT = 'The last seconds: heartbeats, election, ARP table and requests'
 
-export interface Fault {
+interface Fault {
   readonly at: number
   readonly text: string
 }

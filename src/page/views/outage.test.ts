@@ -1,25 +1,44 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type LaneEvent, outageSince } from './outage.ts'
+import { clock } from '../text.ts'
+import { type LaneEvent, outageAt, outageText, withEvents } from './outage.ts'
 
-const requests = (...times: number[]): LaneEvent[] => times.map(at => ({ lane: 'request', at }))
+const answers = (...times: number[]): LaneEvent[] => times.map(at => ({ lane: 'request', at }))
+const failures = (...times: number[]): LaneEvent[] => times.map(at => ({ lane: 'request', at, error: 'timeout' }))
+const answersBetween = (from: number, to: number) =>
+  answers(...Array.from({ length: (to - from) / 50 + 1 }, (_, index) => from + 50 * index))
+
+/** The gap before 900, the failure and the election have nothing to do with the fault at 1000. */
+const EARLIER: LaneEvent[] = [...answers(100, 900, 980), ...failures(50), { lane: 'election', at: 500, node: 'node1' }]
+const textAfter = (...batches: LaneEvent[][]) => outageText(batches.reduce(withEvents, outageAt(1000, EARLIER)))
 
 test('an outage is the longest time without an answer, from the last one before the fault on', () => {
-  const events: LaneEvent[] = [
-    ...requests(100, 900, 980, 1400, 1450), // the gap before 900 has nothing to do with the fault
-    { lane: 'request', at: 1200, error: 'timeout' },
-    { lane: 'election', at: 500, node: 'node1' },
+  const takeover: LaneEvent[] = [
     { lane: 'election', at: 1300, node: 'node2' },
     { lane: 'arp', at: 1310, node: 'node2' },
+    { lane: 'election', at: 1900, node: 'node3' },
   ]
-  assert.deepEqual(outageSince(1000, events), { failed: 1, longestMs: 420, electedAfter: 300, arpAfter: 310 })
+  assert.equal(
+    textAfter(takeover, answersBetween(1400, 7050)),
+    "the next node decided after 300 ms, the client's ARP table followed after 310 ms, 0 requests failed, " +
+      'and the longest time without an answer was 420 ms.',
+  )
 })
 
-test('without a takeover there are no times', () => {
-  assert.deepEqual(outageSince(1000, requests(990)), { failed: 0, longestMs: 10 })
+test('before any request has ended, there are no figures', () => {
+  assert.equal(textAfter(), 'no request has ended yet.')
 })
 
-test('an outage that has not ended counts up to the last request', () => {
-  const failures = [2000, 5000].map(at => ({ lane: 'request', at, error: 'timeout' }) as const)
-  assert.deepEqual(outageSince(1000, [{ lane: 'request', at: 990 }, ...failures]), { failed: 2, longestMs: 4010 })
+test('an outage that lasts has no length', () => {
+  assert.equal(
+    textAfter(failures(2000, 60_000)),
+    `the outage still lasts, with no answer since ${clock(980)}. So far 2 requests failed.`,
+  )
+})
+
+test('the figures are final only when late failures have arrived, and then stay', () => {
+  const recovery = [failures(2000), answersBetween(60_980, 61_500), failures(60_900)]
+  const figures = '2 requests failed, and the longest time without an answer was 60000 ms.'
+  assert.equal(textAfter(...recovery), `so far ${figures}`)
+  assert.equal(textAfter(...recovery, answersBetween(61_550, 63_000), failures(70_000)), figures)
 })

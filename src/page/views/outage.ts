@@ -1,4 +1,5 @@
-/** What a fault meant for the client, in figures. */
+/** What a fault means for the client, in figures and words. */
+import { clock, count } from '../text.ts'
 
 /** Something that happened on a client's path. `at` is in milliseconds since 1970. */
 export interface LaneEvent {
@@ -8,35 +9,65 @@ export interface LaneEvent {
   readonly error?: string
 }
 
+/** Times in milliseconds since 1970. Only figures are kept, because an outage may last for hours. */
 export interface Outage {
+  readonly faultAt: number
+  /** Of the requests that were sent since the fault. */
   readonly failed: number
-  /** Milliseconds after the fault. Absent as long as it has not happened. */
-  readonly electedAfter?: number
-  readonly arpAfter?: number
-  /** The longest time without an answer, from the last one before the fault on. It may not have ended. */
+  /** When the last of them was sent. */
+  readonly failedAt?: number
+  /** The last answer, which may be from before the fault. */
+  readonly answeredAt?: number
+  /** The longest time without an answer that has ended, from the last answer before the fault on. */
   readonly longestMs: number
+  /** When that time ended. */
+  readonly recoveredAt?: number
+  readonly electedAt?: number
+  readonly arpAt?: number
 }
 
-/** `events` in any order; those before the fault may be missing. */
-export function outageSince(fault: number, events: readonly LaneEvent[]): Outage {
-  const first = (lane: LaneEvent['lane']) => {
-    const times = events.filter(event => event.lane === lane && event.at >= fault).map(({ at }) => at - fault)
-    return times.length === 0 ? undefined : Math.round(Math.min(...times))
+/** A fault is watched at least this long, which covers the slowest failover. */
+export const MIN_WATCH_MS = 6000
+/** A request is known to have failed only after its timeout of 1 s. */
+const SETTLE_MS = 2000
+
+/** `earlier`: what was seen before the fault. */
+export function outageAt(faultAt: number, earlier: readonly LaneEvent[]): Outage {
+  return withEvents({ faultAt, failed: 0, longestMs: 0 }, earlier)
+}
+
+/** Answers arrive in their order. A failure arrives late, with the time at which its request was sent. */
+export function withEvents(outage: Outage, events: readonly LaneEvent[]): Outage {
+  return isOver(outage) ? outage : events.reduce(withEvent, outage)
+}
+
+function withEvent(outage: Outage, { lane, at, error }: LaneEvent): Outage {
+  const { faultAt, failed, failedAt = at, answeredAt = faultAt, longestMs } = outage
+  if (lane === 'request' && error === undefined) {
+    const isLongest = at > faultAt && at - answeredAt > longestMs
+    return { ...outage, answeredAt: at, ...(isLongest && { longestMs: at - answeredAt, recoveredAt: at }) }
   }
-  const requests = events.filter(({ lane }) => lane === 'request')
-  const answers = requests
-    .filter(({ error }) => error === undefined)
-    .map(({ at }) => at)
-    .sort((a, b) => a - b)
-  const before = answers.findLastIndex(at => at <= fault)
-  const lastRequest = Math.max(fault, ...requests.map(({ at }) => at))
-  const since = [answers[before] ?? fault, ...answers.slice(before + 1), lastRequest]
-  const gaps = since.slice(1).map((at, index) => at - since[index]!)
-  const [electedAfter, arpAfter] = [first('election'), first('arp')]
-  return {
-    failed: requests.filter(({ at, error }) => at >= fault && error !== undefined).length,
-    longestMs: Math.round(Math.max(0, ...gaps)),
-    ...(electedAfter !== undefined && { electedAfter }),
-    ...(arpAfter !== undefined && { arpAfter }),
-  }
+  if (at < faultAt) return outage
+  if (lane === 'request') return { ...outage, failed: failed + 1, failedAt: Math.max(failedAt, at) }
+  if (lane === 'election') return { electedAt: at, ...outage }
+  return lane === 'arp' ? { arpAt: at, ...outage } : outage
+}
+
+/** Whether the figures are final. */
+export function isOver({ faultAt, failedAt = 0, answeredAt = 0, recoveredAt = 0 }: Outage): boolean {
+  return answeredAt > Math.max(faultAt + MIN_WATCH_MS, failedAt + SETTLE_MS, recoveredAt + SETTLE_MS)
+}
+
+export function outageText(outage: Outage): string {
+  const { faultAt, failed, failedAt = 0, answeredAt = faultAt, longestMs, electedAt, arpAt } = outage
+  const ms = (time: number) => `${Math.round(time)} ms`
+  const steps = [
+    ...(electedAt === undefined ? [] : [`the next node decided after ${ms(electedAt - faultAt)}`]),
+    ...(arpAt === undefined ? [] : [`the client's ARP table followed after ${ms(arpAt - faultAt)}`]),
+    `${count(failed, 'request')} failed`,
+  ].join(', ')
+  if (failedAt > answeredAt)
+    return `the outage still lasts, with no answer since ${clock(answeredAt)}. So far ${steps}.`
+  if (answeredAt <= faultAt) return 'no request has ended yet.'
+  return `${isOver(outage) ? '' : 'so far '}${steps}, and the longest time without an answer was ${ms(longestMs)}.`
 }

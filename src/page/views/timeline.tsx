@@ -1,15 +1,14 @@
 import type { Entry } from '../../inspect/console/index.ts'
-import { Heading } from '../parts/layout.tsx'
+import { Heading, Time } from '../parts/layout.tsx'
 import { Link } from '../parts/links.tsx'
 import { StatusIcon } from '../parts/status.tsx'
 import { type Column, Table } from '../parts/table.tsx'
-import { clock } from '../text.ts'
 
 const COLUMNS: readonly Column<Entry>[] = [
   {
     title: 'Time',
-    cell: ({ at }) => <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>,
-    sortBy: ({ id }) => id,
+    cell: ({ at }) => <Time at={at} />,
+    sortBy: ({ id }) => Number(id),
   },
   {
     title: 'About',

@@ -10,6 +10,8 @@ import {
   NARROW,
   type Opened,
   openConsole,
+  openWindow,
+  untilOutOfDate,
   WIDE,
 } from '../../framework/console/browser.ts'
 import { eventually } from '../../framework/eventually.ts'
@@ -25,12 +27,16 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
   let bird: Bird
   let faults: { close(): void }
   let address: string
+  let isRefusing = false
   const errors: string[] = []
 
   before(async () => {
     lab = await startLab({ name: 'console-page', notReadyAfterMs: 1000 })
     ;({ address } = await serveDemo(lab))
-    faults = await serveRequests(lab.dir, request => answerRequest(lab, request))
+    faults = await serveRequests(lab.dir, async request => {
+      if (isRefusing) throw new Error('the lab is busy')
+      return await answerRequest(lab, request)
+    })
     opened = await openConsole(lab, ['--lab', lab.plan.name], { reducedMotion: 'reduce' })
     opened.page.on('pageerror', error => void errors.push(error.message))
   })
@@ -95,7 +101,7 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await button(`Kill: ${owner}`).click()
     await see('.machine.fail', new RegExp(`${owner}.*killed`))
     await button('Go on').waitFor()
-    await see('[aria-live]', new RegExp(`kill ${owner}: .*without an answer is [1-9]`))
+    await see('[aria-live]', new RegExp(`kill ${owner}: .*without an answer was [1-9]`))
     await see(`.machine:not(:has-text("${owner}"))`, 'the client sends to it')
     for (const viewport of [NARROW, WIDE]) {
       await page.setViewportSize(viewport)
@@ -111,6 +117,46 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await button('Heal everything').click()
     await see('output', 'healed')
     await page.locator('.machine.fail').waitFor({ state: 'detached' })
+  })
+
+  test('an outage that lasts has no length until it ends', async () => {
+    const lose = (percent: number) => lab.loss('client', percent)
+    await see('.machine', 'the client sends to it')
+    await button('Lose 30 %: node1').click()
+    await lose(100)
+    await button('Go on').waitFor()
+    await see('main [aria-live]', /the outage still lasts, with no answer since .*So far .*\d{3} requests failed\.$/)
+    await button('Heal everything').click()
+    await see('main [aria-live][aria-busy=false]', /\d{3} requests failed, and the longest .* was \d{4,} ms\.$/)
+  })
+
+  test('a fault that the lab refuses is an error, and has no figures', async () => {
+    isRefusing = true
+    await button('Kill: node1').click()
+    await see('output .notice.fail', 'kill node1 failed: the lab is busy').finally(() => {
+      isRefusing = false
+    })
+    await see('main [aria-live]', 'Cause a fault')
+  })
+
+  test('the buttons work with more windows than a browser has connections', async t => {
+    for (let count = 0; count < 6; count++) {
+      const window = await openWindow(opened.page)
+      t.after(() => window.close())
+      // Each view of the lab runs a client of its own, which is too much for a small machine.
+      await go(window, count === 0 ? '#lab' : '#nodes')
+    }
+    await button('Heal everything').click()
+    await see('output', 'healed')
+  })
+
+  test('while metallbctl ui is suspended, the page says since when it is out of date', async t => {
+    await open('#cluster')
+    const suspend = () => opened.signal('SIGSTOP')
+    const resume = () => opened.signal('SIGCONT')
+    const ms = await untilOutOfDate(opened.page, 'metallbctl ui does not answer', suspend).finally(resume)
+    t.diagnostic(`it said so after ${ms} ms`)
+    await see('.connection', 'Live')
   })
 
   test('a change shows who would get another address, and is not applied', async () => {

@@ -1,9 +1,13 @@
 /** The page of `metallbctl ui` in Chromium, on generated clusters. page.slow.test.ts checks all views. */
 import assert from 'node:assert/strict'
-import { statSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, Page, Route } from 'playwright-core'
+import { WebSocket } from 'ws'
 import { writeRedirect } from '../../../src/apps/cli/browser.ts'
 import { object, pool, withMetadata } from '../../../src/testing/kubernetes/cluster-objects.ts'
 import {
@@ -26,6 +30,7 @@ import {
 import { type GeneratedConsole, serveGenerated } from '../../framework/console/generated-console.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { whyNotInstalled } from '../../framework/skip.ts'
+import { resourceYaml } from '../../framework/workloads/index.ts'
 
 /** The ClusterRole `view` lets a user list Services and Pods, and none of these. */
 const BEYOND_VIEW = [
@@ -63,8 +68,8 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
 
   const see = (selector: string, hasText: string | RegExp) => page.locator(selector, { hasText }).first().waitFor()
   const button = (name: string | RegExp) => page.getByRole('button', { name })
-  const hasTexts = (selector: string, texts: readonly string[]) =>
-    eventually(async () => assert.deepEqual(await page.locator(selector).allTextContents(), texts))
+  const hasTexts = (selector: string, texts: readonly string[], hasText?: string) =>
+    eventually(async () => assert.deepEqual(await page.locator(selector, { hasText }).allTextContents(), texts))
 
   for (const [size, cluster] of Object.entries(SIZES))
     describe(`with ${size}`, () => {
@@ -114,6 +119,68 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
       const file = { name: 'web.yaml', mimeType: 'text/yaml', buffer: Buffer.from(change) }
       await page.getByLabel('Open files').setInputFiles(file)
       await hasTexts('tbody td', ['shop/web', 'Changes', 'Address', '192.168.10.200', '192.168.10.219'])
+    })
+
+    const NO_CHANGE = resourceYaml('L2Advertisement', 'lan', 'ipAddressPools: [lan]')
+    const LOSS = resourceYaml('L2Advertisement', 'lan', 'ipAddressPools: [public]')
+    const results = () => page.locator('main [aria-live]').innerText()
+
+    test('a preview goes when its text is edited, also one that is still on its way', async () => {
+      await button('Clear').click()
+      await page.getByRole('textbox').fill(NO_CHANGE)
+      await button('Show what would change').click()
+      await see('.empty', 'None of 8 Services would change')
+      await page.getByRole('textbox').fill(`${NO_CHANGE}\n`)
+      await eventually(async () => assert.equal(await results(), ''))
+
+      const slow = new Promise<Route>(resolve => void page.route('**/plan', resolve, { times: 1 }))
+      await button('Show what would change').click()
+      const route = await slow
+      await page.getByRole('textbox').fill(LOSS)
+      await button('Show what would change').click()
+      await see('td', 'Loses')
+      await Promise.all([page.waitForEvent('requestfinished'), route.continue()])
+      await go(page, '#plan') // waits for the next drawing
+      assert.match(await results(), /Loses/)
+    })
+
+    test('Back leads to the text and its preview', async () => {
+      await page.getByRole('link', { name: 'shop/web' }).click()
+      await see('h1', 'shop/web')
+      await page.goBack()
+      await see('td', 'Loses')
+      assert.equal(await page.getByRole('textbox').inputValue(), LOSS)
+    })
+
+    test('a file that is opened again is read again, and its errors are those of plan', async t => {
+      const dir = mkdtempSync(join(tmpdir(), 'metallb-page-'))
+      t.after(() => rmSync(dir, { recursive: true }))
+      const open = (files: Record<string, string>) => {
+        for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text)
+        return page.getByLabel('Open files').setInputFiles(Object.keys(files).map(name => join(dir, name)))
+      }
+      await open({ 'a.yaml': NO_CHANGE })
+      await see('.empty', 'None of 8 Services would change')
+      await open({ 'a.yaml': LOSS })
+      await see('td', 'Loses')
+
+      await open({ 'a.yaml': LOSS, 'b.yaml': '# a Service\nkind: Service\n' })
+      const error = await page.locator('.notice.fail').innerText()
+      assert.match(error, /^b\.yaml:2:1: /)
+      const plan = [resolve('bin/metallbctl.js'), 'plan', '-f', 'a.yaml', '-f', 'b.yaml']
+      assert.ok(spawnSync(process.execPath, plan, { cwd: dir, encoding: 'utf8' }).stderr.includes(error))
+      assert.deepEqual([...(await layoutFaults(page)), ...(await accessibilityFaults(page))], [])
+      assert.match(errors.splice(0).join(), /^Failed to load resource.*422[^,]*$/)
+    })
+
+    test('a failover is one entry of the timeline, although both nodes have a status for a while', async () => {
+      const ownedBy = (node: string) =>
+        serviceObjects({ key: 'mail/smtp', pool: 'lan', addresses: ['192.168.10.203'], nodes: [node] }).at(-1)!
+      await go(page, '#timeline')
+      server.put(ownedBy('node2'))
+      await hasTexts('td[data-title=Change]', ['node2 answers for 192.168.10.203, and node1 still claims it'], '.203')
+      server.remove(ownedBy('node1'))
+      await hasTexts('td[data-title=Change]', ['192.168.10.203 moved from node1 to node2'], '.203')
     })
 
     test('a pool shows its used, quarantined and reserved addresses as they change', async () => {
@@ -169,6 +236,20 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
       assert.match(answer.headers()['content-security-policy']!, /^default-src 'none'; script-src 'self'; /)
       const rebound = { host: '127.0.0.1', port, path: pathname, headers: { host: `example.com:${port}` } }
       assert.equal(await new Promise(resolve => request(rebound, ({ statusCode }) => resolve(statusCode)).end()), 403)
+    })
+
+    test('a stream opens only with the cookie, and only for the page itself', async () => {
+      const { origin, href } = new URL('contact', page.url())
+      const [{ name, value } = assert.fail()] = await page.context().cookies()
+      const opens = (headers: Record<string, string>) =>
+        new Promise(resolve => {
+          const socket = new WebSocket(href, { headers }).on('error', () => resolve(false))
+          socket.on('message', () => socket.close()).on('close', () => resolve(true))
+        })
+      const cookie = `${name}=${value}`
+      assert.equal(await opens({ origin, cookie }), true)
+      assert.equal(await opens({ origin }), false)
+      assert.equal(await opens({ origin: 'http://example.com', cookie }), false)
     })
 
     test('a file that only its owner can read leads the browser to the page', async t => {

@@ -1,4 +1,5 @@
 /** Opens the page of `metallbctl ui` in Chromium, and checks what it shows. */
+import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import axe from 'axe-core'
@@ -26,6 +27,8 @@ export const NARROW = { width: 390, height: 664 }
 
 export interface Opened {
   readonly page: Page
+  /** Sends a signal to `metallbctl ui`. */
+  signal(name: NodeJS.Signals): void
   close(): Promise<void>
 }
 
@@ -52,6 +55,7 @@ export async function openConsole(
   const page = await openPage(browser, address, context)
   return {
     page,
+    signal: name => void command.kill(name),
     close: async () => {
       await browser.close()
       command.kill('SIGTERM')
@@ -75,6 +79,36 @@ export async function go(page: Page, place: string): Promise<void> {
   await page.goto(new URL(place, page.url()).href)
   await page.evaluate('new Promise(requestAnimationFrame)')
   await page.locator('main:has(h1):not(:has(.loading))').waitFor()
+}
+
+/** Opens the same view in another window of the browser, as a user does. */
+export async function openWindow(page: Page): Promise<Page> {
+  const [window] = await Promise.all([page.waitForEvent('popup'), page.evaluate('void open(location.href)')])
+  window.setDefaultTimeout(TIMEOUT_MS)
+  return window
+}
+
+/**
+ * Causes a fault, and waits until the page says that it is out of date for this reason. That must be in view at the end
+ * of a long page, and name a time before the fault. Returns after how many milliseconds the page said it.
+ */
+export async function untilOutOfDate(page: Page, why: string, fault: () => unknown): Promise<number> {
+  await page.locator('.connection', { hasText: 'Live' }).waitFor()
+  await page.setViewportSize(NARROW)
+  await page.evaluate('scrollTo(0, document.body.scrollHeight)')
+  await fault()
+  const faultAt = Date.now()
+  const notice = page.locator('.connection', { hasText: why })
+  await notice.waitFor()
+  const tookMs = Date.now() - faultAt
+  assert.match(await notice.innerText(), /^Out of date since \d\d:\d\d:\d\d /)
+  // A message that was on its way arrives a moment after the fault.
+  assert.ok(Date.parse((await notice.locator('time').getAttribute('datetime'))!) < faultAt + tookMs / 2)
+  assert.ok(Number(await page.evaluate('scrollY')) > 0)
+  assert.ok((await notice.boundingBox())!.y >= 0, 'the notice has scrolled away')
+  assert.deepEqual([...(await layoutFaults(page)), ...(await accessibilityFaults(page))], [])
+  await page.setViewportSize(WIDE)
+  return tookMs
 }
 
 let layoutScript: string | undefined

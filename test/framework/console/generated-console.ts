@@ -31,7 +31,11 @@ export async function serveGenerated(
   const answer = speakersOf(cluster)
   live.podAnswer = answer
   const [changes, end] = [new Listeners(), new AbortController()]
-  const watches = { ...live.watches, onChange: (listener: () => void) => void changes.add(listener) }
+  const watches = {
+    ...live.watches,
+    onChange: (listener: () => void) => void changes.add(listener),
+    areCurrent: async () => true,
+  }
   let address = ''
   let serving: Promise<void>
   await new Promise<void>((resolve, reject) => {
