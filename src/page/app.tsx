@@ -1,5 +1,5 @@
 /** The frame around the views. */
-import { FileDiff, FlaskConical, History, LayoutDashboard, type LucideIcon, Menu, Network } from 'lucide-preact'
+import { FileDiff, FlaskConical, History, LayoutDashboard, type LucideIcon, Menu, Network, Unplug } from 'lucide-preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { Entry, Model } from '../inspect/console/index.ts'
 import { type Live, useContact, useLive } from './live.tsx'
@@ -11,6 +11,7 @@ import { Search } from './search.tsx'
 import { whyStale } from './staleness.ts'
 import { duration, figure } from './text.ts'
 import { useRoute } from './use-route.tsx'
+import { FailoverView } from './views/failover.tsx'
 import { LabView } from './views/lab.tsx'
 import { NodesView, NodeView } from './views/nodes.tsx'
 import { Overview } from './views/overview.tsx'
@@ -35,6 +36,7 @@ const ITEMS: readonly Item[] = [
   { view: 'nodes', title: 'Nodes', Icon: ICONS.nodes, table: 'nodes' },
   { view: 'pools', title: 'Pools', Icon: ICONS.pools, table: 'pools' },
   { view: 'bgp', title: 'Routers', Icon: ICONS.bgp, table: 'routers' },
+  { view: 'failover', title: 'Failover', Icon: Unplug },
   { view: 'plan', title: 'Try a change', Icon: FileDiff },
   { view: 'timeline', title: 'Timeline', Icon: History },
   { view: 'lab', title: 'Lab', Icon: FlaskConical },
@@ -85,6 +87,7 @@ function Content({ route, model, live, draft }: ContentProps) {
   if (view === 'nodes') return name ? <NodeView {...shown} /> : <NodesView model={model} />
   if (view === 'pools') return name ? <PoolView {...shown} /> : <PoolsView model={model} />
   if (view === 'bgp') return name ? <RouterView {...shown} /> : <RoutersView model={model} />
+  if (view === 'failover') return <FailoverView model={model} />
   if (view === 'plan') return <PlanView draft={draft} />
   if (view === 'timeline') return <TimelineView entries={model.timeline} />
   if (view === 'lab' && live.lab) return <LabView lab={live.lab} model={model} />

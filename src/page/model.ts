@@ -6,7 +6,8 @@ type Row = Rows[keyof Rows]
 
 /** The server sends Services in the order of their characters. People expect web-9 before web-10. */
 export function inOrder(model: Model): Model {
-  return { ...model, services: model.services.toSorted((a, b) => byName(a.id, b.id)) }
+  const byId = (a: Row, b: Row) => byName(a.id, b.id)
+  return { ...model, services: model.services.toSorted(byId), failover: model.failover.toSorted(byId) }
 }
 
 /** Changed rows keep their place. New ones are put where their names belong, and problems by their rank. */

@@ -1,6 +1,6 @@
 /** What stands behind `#` in the page's URL: `#VIEW/NAME?QUERY`. It holds all that a reload must restore. */
 
-export type View = 'cluster' | 'services' | 'nodes' | 'pools' | 'bgp' | 'plan' | 'timeline' | 'lab'
+export type View = 'cluster' | 'services' | 'nodes' | 'pools' | 'bgp' | 'failover' | 'plan' | 'timeline' | 'lab'
 
 export type Query = Readonly<Record<string, string>>
 

@@ -8,6 +8,8 @@ import { type LabControls, labRoutes } from './lab-routes.ts'
 import { servePage } from './server.ts'
 import { type RunningWatches, startWatches } from './watches.ts'
 
+const POLL_EVERY_MS = 3000
+
 export interface ConsoleOptions extends ConsoleSources {
   /** Absent for a real cluster. */
   readonly lab?: LabControls
@@ -35,7 +37,7 @@ export async function serveConsole(
   const { lab, port, onAddress } = given
   const shown = await openConsole(given, watches)
   const { feed } = shown
-  watches.onChange(() => feed.touch())
+  watches.onChange(shown.noteChange)
   const contact = new Contact(watches)
   const ofLab = labRoutes(lab, shown.addresses)
   const server = await servePage(
@@ -46,7 +48,7 @@ export async function serveConsole(
           send('lab', lab === undefined ? null : { nodes: lab.nodes })
           const close = feed.open(send)
           // A new page should not wait for the next poll. If this fails, that poll reports the error.
-          shown.querySpeakers().then(
+          shown.pollNow().then(
             () => feed.touch(),
             () => {},
           )
@@ -71,8 +73,8 @@ export async function serveConsole(
       await pause(everyMs, undefined, { signal }).catch(() => {})
     }
   }
-  const polling = shown.polls.map(({ everyMs, poll }) =>
-    repeat(everyMs, async () => {
+  const polling = shown.polls.map(poll =>
+    repeat(POLL_EVERY_MS, async () => {
       await poll()
       feed.touch() // also notices that a watch has failed
     }),

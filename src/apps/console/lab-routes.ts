@@ -37,7 +37,7 @@ function followFaults(lab: LabControls, send: Send): () => void {
     lab
       .request('faults', [])
       .then(text => send('faults', JSON.parse(text)))
-      .catch(() => {}) // the lab has ended, and the page says that it is not up to date
+      .catch(() => {}) // the lab has ended, and the page says that it is out of date
   void poll()
   const timer = setInterval(poll, FAULTS_EVERY_MS)
   return () => clearInterval(timer)

@@ -18,12 +18,13 @@ import { clusterOf, NOT_QUERIED } from '../source/index.ts'
 import { changesBetween, GracePeriod, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
 
 const namespace = 'metallb-system'
+const forecast = { summary: '', services: [], at: 0 }
 
 const l2Status = (name: string, node: string) => announcement('ServiceL2Status', name, node)
 
 function model(...objects: KubeObject[]): Model {
   const cluster = clusterOf(objects, namespace)
-  return modelOf({ server: 'api', namespace, cluster, sessions: [] }, { hash: sha256 })
+  return modelOf({ server: 'api', namespace, cluster, sessions: [], forecast }, { hash: sha256 })
 }
 
 const base = [pool('blue', ['192.0.2.10/31']), advertisement, node('n1'), node('n2')]
@@ -174,7 +175,7 @@ test('a session shows its state, its routes and its last reset; a silent speaker
     { node: 'n2', at: 10_000, neighbors: new Error('403') },
   ]
   const cluster = clusterOf(base, namespace)
-  const shown = modelOf({ server: 'api', namespace, cluster, sessions }, { hash: sha256 })
+  const shown = modelOf({ server: 'api', namespace, cluster, sessions, forecast }, { hash: sha256 })
   assert.deepEqual(shown.sessions, [
     {
       id: 'n1 tor 192.0.2.1 179 ',

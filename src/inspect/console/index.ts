@@ -1,5 +1,6 @@
 export type {
   AddressUse,
+  FailoverRow,
   NodeRow,
   Note,
   Part,

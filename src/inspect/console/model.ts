@@ -3,10 +3,13 @@ import { sentence } from '../../core/text/words.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { unreadTexts } from '../source/index.ts'
 import {
+  type FailoverRow,
+  NOT_COVERED,
   type NodeRow,
   type PartId,
   type PoolRow,
   type ProblemRow,
+  protectionsText,
   type Observed as Read,
   type RouterRow,
   type RouterSessions,
@@ -16,6 +19,7 @@ import {
   silentIn,
   statusOf,
 } from '../status/index.ts'
+import type { DatedForecast } from './observation.ts'
 import type { QuarantinedRow } from './quarantine.ts'
 import type { Entry } from './timeline.ts'
 
@@ -24,7 +28,11 @@ export interface Rows {
   /** One row. */
   readonly cluster: ClusterRow
   /** One row. */
-  readonly summary: Summary & { readonly id: 'summary' }
+  readonly summary: Summary & { readonly id: 'summary'; readonly protectionsText: string }
+  /** One row. */
+  readonly forecast: Omit<DatedForecast, 'services'> & { readonly id: 'forecast'; readonly notCovered: string }
+  /** The forecast for each Service. */
+  readonly failover: FailoverRow
   /** `rank` is the place in the list, which the changed rows alone would not tell. */
   readonly problems: ProblemRow & { readonly rank: number }
   readonly nodes: NodeRow
@@ -62,6 +70,7 @@ export interface Observed extends Read {
   readonly server: string
   readonly namespace: string
   readonly sessions: readonly RouterSessions[]
+  readonly forecast: DatedForecast
 }
 
 const PARTS_OF_ALL_SERVICES: readonly PartId[] = ['controller', 'speakers', 'configuration']
@@ -70,6 +79,7 @@ const PARTS_OF_ALL_SERVICES: readonly PartId[] = ['controller', 'speakers', 'con
 export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Parameters<typeof statusOf>[2]): Model {
   const { server, namespace, cluster, sessions } = observed
   const { summary, problems, ...rows } = statusOf(observed, options, smooth)
+  const { services: failover, ...forecast } = observed.forecast
   const general = problems.filter(({ status, part }) => status === 'fail' && PARTS_OF_ALL_SERVICES.includes(part))
   const unreadKinds = [...(cluster.unread ?? []), ...(cluster.partlyRead ?? [])]
   return {
@@ -85,7 +95,9 @@ export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Pa
         ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },
     ],
-    summary: [{ id: 'summary', ...summary }],
+    summary: [{ id: 'summary', ...summary, protectionsText: protectionsText(summary.protections) }],
+    forecast: [{ id: 'forecast', ...forecast, notCovered: NOT_COVERED }],
+    failover,
     problems: problems.map((problem, rank) => ({ ...problem, rank })),
     ...rows,
     quarantined: [],

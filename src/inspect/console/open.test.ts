@@ -40,8 +40,9 @@ async function consoleOf(...objects: KubeObject[]) {
       shown.feed.touch()
       await live.clock.advanceAsync(50)
     },
-    async poll(everyMs: number) {
-      for (const task of shown.polls) if (task.everyMs === everyMs) await task.poll()
+    async poll(afterMs: number) {
+      await live.clock.advanceAsync(afterMs)
+      for (const poll of shown.polls) await poll()
       await this.refresh()
     },
   }
@@ -163,6 +164,42 @@ test('a broken webhook shows while a page is open, and stays while the API serve
   assert.match(await polled(), /no endpoints/)
 })
 
+test('the forecast follows a change at the next poll, and without one nothing is queried for 15 s', async () => {
+  const shown = await consoleOf(node('n2'), speakerPod('n2'))
+  const { live, feed } = shown
+  const forecastIds = () => firstView(feed).model.failover.map(({ id }) => id)
+  feed.open(() => {})
+  live.put(service('new'))
+  shown.noteChange()
+  await shown.refresh()
+  assert.deepEqual(forecastIds(), ['default/web'])
+  await shown.poll(3000)
+  assert.deepEqual(forecastIds(), ['default/new', 'default/web'])
+  live.requests.length = 0
+  await shown.poll(14_000)
+  assert.equal(live.requests.length, 0)
+  await shown.poll(1000)
+  assert.notEqual(live.requests.length, 0)
+})
+
+test('after a slow observation, the next one waits three times as long as it took', async () => {
+  const shown = await consoleOf()
+  const { live, feed } = shown
+  const forecastAt = () => firstView(feed).model.forecast[0]!.at
+  feed.open(() => {})
+  live.apiAnswer = () => {
+    live.clock.advance(2000)
+    return { status: 201, text: '' }
+  }
+  await shown.poll(15_000)
+  const slow = forecastAt()
+  shown.noteChange()
+  await shown.poll(5000)
+  assert.equal(forecastAt(), slow)
+  await shown.poll(1000)
+  assert.ok(forecastAt() > slow)
+})
+
 test('the console does not open without the API server', async () => {
   const live = new FakeLiveCluster()
   live.refuse('NETWORK', 'services')
@@ -265,10 +302,10 @@ test('an address is looked up, and any other text is refused', async () => {
 })
 
 test('the console goes on if the API server is unreachable while it queries the speakers', async () => {
-  const { live, feed, querySpeakers, refresh } = await consoleOf(peer('tor'))
+  const { live, feed, pollNow, refresh } = await consoleOf(peer('tor'))
   feed.open(() => {})
   live.refuse('NETWORK', 'configurationstates')
-  await querySpeakers()
+  await pollNow()
   await refresh()
   assert.deepEqual(
     firstView(feed).model.sessions.map(({ state }) => state),
@@ -281,7 +318,7 @@ test('answers from before a node went down are renewed, so that its speaker is n
   const { live, feed } = shown
   feed.open(aPage().send)
   live.podAnswer = () => aView('n1', { speaker: { members: ['n1', 'n2'] } })
-  await shown.querySpeakers()
+  await shown.pollNow()
   live.podAnswer = () => aView('n1', { speaker: { members: ['n1'] } })
   live.put({ ...node('n2'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } } as KubeObject)
   await shown.refresh()

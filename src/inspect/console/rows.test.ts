@@ -10,7 +10,8 @@ const OPTIONS = { hash: sha256 }
 const namespace = 'metallb-system'
 
 function observed(objects: KubeObject[], change: Partial<Cluster> = {}): Observed {
-  return { server: 'api', namespace, cluster: { ...clusterOf(objects, namespace), ...change }, sessions: [] }
+  const cluster = { ...clusterOf(objects, namespace), ...change }
+  return { server: 'api', namespace, cluster, sessions: [], forecast: { summary: '', services: [], at: 0 } }
 }
 
 const model = (...objects: KubeObject[]) => modelOf(observed(objects), OPTIONS)

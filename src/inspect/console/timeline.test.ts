@@ -5,6 +5,8 @@ import { GracePeriod, happeningsBetween, type Model, type ServiceRow, Timeline }
 const EMPTY: Model = {
   cluster: [],
   summary: [],
+  forecast: [],
+  failover: [],
   problems: [],
   nodes: [],
   routers: [],

@@ -17,7 +17,6 @@ export {
 export { type ClusterObjects, readLive } from './configuration.ts'
 export { allLeases, leaseGrants, leasesOf } from './dhcp.ts'
 export { factOf, ifReadable, tried } from './fact.ts'
-export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'
 export { installationIn } from './installation.ts'
 export { type KindName, kindsFor, listKind, type Reader, type Scope, typeOfKind } from './kinds.ts'

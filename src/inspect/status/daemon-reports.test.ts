@@ -224,8 +224,8 @@ test('a kind of workload that the API server does not have counts as empty', asy
 
 test('a new page has the same findings, and the rows of the Services show them', async () => {
   const live = clusterWith([IDLE, ZERO], { subnets: [] })
-  const { feed, querySpeakers } = await openConsole({ live, server: '', options }, live.watches)
-  await querySpeakers()
+  const { feed, pollNow } = await openConsole({ live, server: '', options }, live.watches)
+  await pollNow()
   feed.touch()
   live.clock.advance(1000)
   const sent = new Map<string, unknown>()

@@ -53,11 +53,17 @@ export function Card({ title, aside, children }: CardProps) {
   )
 }
 
+interface FactsProps {
+  readonly facts: Readonly<Record<string, ComponentChildren>>
+  /** `fields` gives each a line, for sentences within a card. */
+  readonly class?: 'card facts' | 'fields'
+}
+
 /** Values with their names. Undefined ones are left out. */
-export function Facts({ facts }: { readonly facts: Readonly<Record<string, ComponentChildren>> }) {
+export function Facts({ facts, class: kind = 'card facts' }: FactsProps) {
   const given = Object.entries(facts).filter(([, value]) => value !== undefined)
   return (
-    <dl class="card facts">
+    <dl class={kind}>
       {given.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>

@@ -1,9 +1,10 @@
-/** The summary of `metallbctl status`, the problems, and the picture. */
+/** The summary of `metallbctl status`, the problems, the forecast and the picture. */
 import type { Model, Part } from '../../inspect/console/index.ts'
 import { Notes, Problems } from '../parts/problems.tsx'
 import { StatusIcon } from '../parts/status.tsx'
 import { Picture } from '../picture/picture.tsx'
 import { linkTo, type View } from '../route.ts'
+import { FailoverSummary } from './failover.tsx'
 
 const VIEWS: Readonly<Partial<Record<Part['id'], View>>> = {
   speakers: 'nodes',
@@ -34,6 +35,7 @@ export function Overview({ model }: { readonly model: Model }) {
         ))}
       </ul>
       <Problems problems={model.problems} />
+      <FailoverSummary model={model} />
       <Notes notes={notes} />
       <Picture model={model} />
     </>

@@ -11,6 +11,7 @@ import { Badge, Notice, StatusIcon } from '../parts/status.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { linkTo } from '../route.ts'
 import { type Decided, groupDecisions } from './decisions.ts'
+import { ServiceFailover } from './failover.tsx'
 import { Hops } from './hops.tsx'
 import { ServiceBadge, ServiceTable } from './services.tsx'
 
@@ -66,6 +67,7 @@ export function ServiceView({ model, name }: Props) {
           <ServiceTable services={[row]} empty="" />
         </div>
       )}
+      {row && !hasPath && <ServiceFailover model={model} name={name} />}
       {path === undefined && <Loading>Querying the speakers …</Loading>}
       {path !== undefined && ('error' in path ? <Empty>{path.error}</Empty> : <Path path={path} model={model} />)}
     </>
@@ -92,7 +94,7 @@ function Path({ path, model }: { readonly path: ServicePath; readonly model: Mod
       <Notice status={verdict.status}>
         <p class="cause">
           {verdict.status === 'pass'
-            ? 'Nothing is wrong as far as it can be seen from the cluster.'
+            ? 'At the moment, no fault can be seen from the cluster.'
             : sentence(verdict.statement + (verdict.impact ? `, so ${verdict.impact}` : ''))}
         </p>
         {verdict.cause !== undefined && <p>{sentence(verdict.cause)}</p>}
@@ -112,6 +114,7 @@ function Path({ path, model }: { readonly path: ServicePath; readonly model: Mod
       {result?.error !== undefined && <Notice status="fail">{result.error}</Notice>}
       {shown.route && <Hops route={shown.route} />}
       <Findings path={shown} />
+      <ServiceFailover model={model} name={path.service} />
       <Card title="What the nodes decide">
         <Table
           label="decisions"

@@ -19,7 +19,7 @@ import { serveDemo, whyNoLab } from '../../framework/lab/harness.ts'
 import { BGP_GUIDE, birdConfig } from '../../framework/routers/bgp-router.ts'
 import { BIRD, Bird } from '../../framework/routers/bird.ts'
 import { whyNotInstalled } from '../../framework/skip.ts'
-import { poolYaml, serviceYaml } from '../../framework/workloads/index.ts'
+import { podYaml, poolYaml, serviceYaml } from '../../framework/workloads/index.ts'
 
 describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD) ?? false }, () => {
   let lab: Lab
@@ -61,6 +61,31 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await see('h1', 'No problems')
     await open('#timeline')
     await see('tr', /default\/shop.*got 192\.168\.10\.\d+ from pool lan/)
+  })
+
+  test('the forecast and the protections are those that status and get failover print', async t => {
+    const { page } = opened
+    const metallbctl = async (...args: string[]) =>
+      (await run([process.execPath, 'bin/metallbctl.js', ...args, '--kubeconfig', lab.kubeconfig])).stdout
+    const textsOf = async (selector: string) => await page.locator(selector).allTextContents()
+    await lab.apply(podYaml('single', 'single', 'node1') + serviceYaml('single', 'single'))
+    t.after(() => lab.kubectl(['delete', 'service,pod', 'single']))
+    await eventually(async () => {
+      const status = await metallbctl('status')
+      const printed = ['If a node dies', 'Protections'].map(title => new RegExp(`${title} +(.+)`).exec(status)![1])
+      await open('#cluster')
+      assert.deepEqual(await textsOf('[aria-label="If a node dies"] dd'), printed)
+
+      const lines = (await metallbctl('get', 'failover', '--no-headers')).trim().split('\n')
+      const rows = lines.map(line => line.split(/ {2,}/).map(cell => cell.replace('<none>', '')))
+      await open('#failover')
+      assert.deepEqual(await textsOf('tbody td'), rows.flat())
+
+      const [, ...single] = rows.find(([id]) => id === 'default/single')!
+      assert.match(single.join(), /no Pod on another node/)
+      await open('#services/default/single')
+      assert.deepEqual((await textsOf('[aria-label="If a node dies"] dd')).slice(0, -1), [...single, printed[1]])
+    })
   })
 
   test('its path names pool, advertisement, node and endpoints, and the nodes can try it', async () => {
@@ -120,10 +145,9 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
   })
 
   test('an outage that lasts has no length until it ends', async () => {
-    const lose = (percent: number) => lab.loss('client', percent)
     await see('.machine', 'the client sends to it')
     await button('Lose 30 %: node1').click()
-    await lose(100)
+    await lab.loss('client', 100)
     await button('Go on').waitFor()
     await see('main [aria-live]', /the outage still lasts, with no answer since .*So far .*\d{3} requests failed\.$/)
     await button('Heal everything').click()

@@ -20,6 +20,7 @@ function placesOf({ services, down }: GeneratedCluster): string[] {
   const broken = services.find(({ nodes }) => nodes.length === 0)!
   return [
     ...['#cluster', '#services', '#services?sort=-Address&q=198.18.200', '#nodes', '#pools', '#bgp', '#timeline'],
+    '#failover?sort=-Outage',
     ...[broken, services[0]!, ...services.slice(-2)].map(({ key }) => `#services/${key}`),
     `#nodes/${down!.node}`,
     `#bgp/${down!.router}`,

@@ -303,6 +303,14 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
   }
 
   function ofLargeCluster(): void {
+    test('the forecast has a row for each of 10,000 Services, and shows a page of them', async () => {
+      await page.getByRole('link', { name: 'For each Service' }).click()
+      await see('.pager', '1–25 of 10,000')
+      await page.getByLabel('Filter Services').fill('billing')
+      await hasTexts('td[data-title=Outage]', ['not announced'])
+      await go(page, '#cluster')
+    })
+
     test('the picture has a group for each rack, which names its nodes on demand', async () => {
       const rack = page.locator('.group', { hasText: 'rack1-a' })
       assert.equal(await page.locator('.group:has(li + li > .router)').count(), 10)
