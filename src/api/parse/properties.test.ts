@@ -92,7 +92,7 @@ function permuted(snapshot: ConfigSnapshot): ConfigSnapshot {
   )
 }
 
-test('the result does not depend on the order of lists and fields, and survives a round trip through JSON', async () => {
+test('the result does not depend on the order of lists and fields, and survives conversion to JSON', async () => {
   const seen = { accepted: 0, refused: 0 }
   await fc.assert(
     fc.property(snapshots, snapshot => {

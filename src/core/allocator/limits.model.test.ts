@@ -187,7 +187,7 @@ const steps = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('quiet' as const) }) },
 )
 
-test('random histories respect reservations, quarantine and quotas, and no Service waits for a free address', async () => {
+test('random histories respect reservations, quarantine and quotas, and leave no Service waiting', async () => {
   const property = fc.property(fc.array(steps, { maxLength: 60, size: 'max' }), history => {
     const model = new History()
     model.setPools(SETS[0]!)
