@@ -4,6 +4,7 @@ export {
   type FailoverRow,
   type Forecast,
   forecastOf,
+  forecastSummaryOf,
   NOT_COVERED,
   readLeaderLeaseMs,
   readSolePods,

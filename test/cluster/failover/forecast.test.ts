@@ -155,6 +155,15 @@ const WITH_RANGES = [
   serviceYaml('shared', 'kept', RANGES, SHARES),
 ].join('')
 
+/** With our web server, because the nodes cannot pull that of the guide. */
+function deploymentOfGuide(): string {
+  const [, yaml] = /## Keep the Pods apart.*?```yaml\n(.*?)```/s.exec(readFileSync(GUIDE, 'utf8'))!
+  return yaml!.replace(
+    /containers:.*/s,
+    `containers: ${JSON.stringify(containers)}\n      terminationGracePeriodSeconds: 0\n`,
+  )
+}
+
 function setLocalPolicy(name: string): Promise<string> {
   return kubectl('patch', `service/${name}`, '-n', 'default', '-p={"spec":{"externalTrafficPolicy":"Local"}}')
 }
@@ -270,7 +279,7 @@ describe('the forecast for a dead node', () => {
     await allNodesWork()
     await kubectl('cordon', SERVER)
     t.after(() => kubectl('uncordon', SERVER))
-    const [, deployment] = /## Keep the Pods apart.*?```yaml\n(.*?)```/s.exec(readFileSync(GUIDE, 'utf8'))!
+    const deployment = deploymentOfGuide()
     const together = workloadYaml('Deployment', 'together', { containers }, { replicas: 2 })
     await apply(
       `${deployment}---${together}${service('web', 'web', 'Cluster')}${service('together', 'together', 'Cluster')}`,

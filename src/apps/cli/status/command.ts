@@ -4,7 +4,7 @@ import { timeoutSignal } from '../../../adapters/system/clock.ts'
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/text/controls.ts'
 import { unreadTexts } from '../../../inspect/source/index.ts'
-import { forecastOf, statusOf } from '../../../inspect/status/index.ts'
+import { forecastSummaryOf, statusOf } from '../../../inspect/status/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'
@@ -61,7 +61,7 @@ async function look(values: Values): Promise<Shown> {
     namespace: source.namespace,
     selection: isAll && !labels ? undefined : { namespace, selector: values.selector },
     summary,
-    ifNodeDies: forecastOf(observed, status, options).summary,
+    ifNodeDies: forecastSummaryOf(observed, status, options),
     problems,
     pools,
     routers,

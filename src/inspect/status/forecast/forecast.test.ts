@@ -16,7 +16,7 @@ import {
 } from '../../../testing/kubernetes/cluster-objects.ts'
 import { previewChange } from '../../plan/index.ts'
 import { type Cluster, clusterOf } from '../../source/index.ts'
-import { type Forecast, forecastOf, rowsOf } from '../index.ts'
+import { type Forecast, forecastOf, forecastSummaryOf, rowsOf } from '../index.ts'
 
 const namespace = 'metallb-system'
 const SERVER = 'node-role.kubernetes.io/control-plane'
@@ -175,7 +175,8 @@ function forecastWith(setUp: SetUp): Forecast {
   const answers = { views: setUp.isQueried === false ? [] : [view], silent: [] }
   const leaderLeaseMs = setUp.leaseMs === 'unread' ? undefined : (setUp.leaseMs ?? 15_000)
   const observed = { cluster: clusterWith(setUp), answers, solePods: solePodsOf(setUp), leaderLeaseMs }
-  return forecastOf(observed, rowsOf(observed, {}), OPTIONS)
+  const rows = rowsOf(observed, {})
+  return { ...forecastOf(observed, rows, OPTIONS), summary: forecastSummaryOf(observed, rows, OPTIONS) }
 }
 
 const LOCAL = { spec: { externalTrafficPolicy: 'Local' } }

@@ -50,15 +50,24 @@ export interface Forecast {
   readonly services: readonly FailoverRow[]
 }
 
+type Input = [observed: Observed, rows: Pick<Rows, 'services' | 'sessions'>, options: ExplainOptions]
+
 /** `rows` are those of `rowsOf` or `statusOf`. */
-export function forecastOf(
-  observed: Observed,
-  rows: Pick<Rows, 'services' | 'sessions'>,
-  options: ExplainOptions,
-): Forecast {
+export function forecastOf(...input: Input): Forecast {
+  return forecastWith(adviceFor, ...input)
+}
+
+/** The same summary sooner, because no advice is tried. */
+export function forecastSummaryOf(...input: Input): string {
+  return forecastWith(() => undefined, ...input).summary
+}
+
+function forecastWith(advise: typeof adviceFor, ...[observed, rows, options]: Input): Forecast {
   if (observed.cluster.snapshot.nodes?.length === 1) return { summary: ONE_NODE, services: [] }
   const model = modelOf(observed, rows.sessions, options)
-  const services = rows.services.map(row => (typeof model === 'string' ? unknown(row, model) : rowOf(row, model)))
+  const services = rows.services.map(row =>
+    typeof model === 'string' ? unknown(row, model) : rowOf(row, model, advise),
+  )
   const isUnread = services.length === 0 && areUnread(observed.cluster, 'services')
   return { summary: isUnread ? NOT_KNOWN : summaryOf(services), services }
 }
@@ -83,7 +92,7 @@ function modelOf(observed: Observed, sessions: Rows['sessions'], options: Explai
   return { facts: factsOf(observed, state), services: new Services(observed, state, routersOf(observed, sessions)) }
 }
 
-function rowOf(row: ServiceRow, { facts, services }: Model): FailoverRow {
+function rowOf(row: ServiceRow, { facts, services }: Model, advise: typeof adviceFor): FailoverRow {
   const { cluster } = services.observed
   const mayMissProtocol = !areAnnouncersKnown(cluster) && Boolean(cluster.snapshot.peers?.length)
   if (row.isUnknown || mayMissProtocol) return unknown(row, 'the statuses that say who announces it were not read')
@@ -98,7 +107,7 @@ function rowOf(row: ServiceRow, { facts, services }: Model): FailoverRow {
     node: worst.outage.node,
     fails: worst.outage.fails,
     ...timeOf(worst),
-    fix: adviceFor(service, facts, worst),
+    fix: advise(service, facts, worst),
     whyAddressWaits: worst.wait?.message,
   }
 }

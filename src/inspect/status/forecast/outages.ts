@@ -125,7 +125,7 @@ function untilPodsAreAvoided(node: string, service: ServiceFacts, facts: Facts):
   const { protections, detection } = facts
   // Speakers probe the node from its first silence on, so a longer detection time includes the probe.
   const verdict = untilNoticed(Math.max(detection.ms, DEFAULT_DETECTION_MS + CONNECT_MS), facts)
-  const uncovered = whyNotAvoided(node, service)
+  const uncovered = protections.avoidDeadNodes === 'off' ? undefined : whyNotAvoided(node, service)
   if (uncovered === undefined && protections.avoidDeadNodes === 'on')
     return { ...verdict, cause: 'the node agents avoid its Pods there', remedies: [defaultDetection] }
   if (uncovered === undefined && protections.avoidDeadNodes === 'unknown')
@@ -134,9 +134,8 @@ function untilPodsAreAvoided(node: string, service: ServiceFacts, facts: Facts):
   const slower = isRemovedFast(node, service, facts)
     ? untilControllerRemoves(node, verdict, facts)
     : untilKubernetesRemoves(node, service, facts)
-  const hasAgents = protections.avoidDeadNodes !== 'off'
-  const exception = uncovered && hasAgents ? `; the node agents do not fully cover a Service with ${uncovered}` : ''
-  return { ...slower, cause: slower.cause + exception }
+  if (uncovered === undefined) return slower
+  return { ...slower, cause: `${slower.cause}; the node agents do not fully cover a Service with ${uncovered}` }
 }
 
 /** The node agent's own decision. A Pod has an endpoint for each address family. */
@@ -161,7 +160,8 @@ function untilControllerRemoves(node: string, verdict: Time, facts: Facts): Dela
   const pauseMs = Math.max(0, msUntilPauseIsRuledOut(UNREACHABLE, facts.removalDelayMs))
   // With this option the controller writes the EndpointSlices itself.
   const writesSlices = facts.protections.removeBackendEndpoints === 'on'
-  const time = sum(verdict, { ms: pauseMs + PROXY_SYNC_MS }, writesSlices ? { ms: 0 } : untilLeaderWorks(node, facts))
+  const marking = sum(verdict, { ms: pauseMs + PROXY_SYNC_MS })
+  const time = writesSlices ? marking : sum(marking, untilLeaderWorks(node, facts))
   return { ...time, cause: 'the controller removes its Pods there', remedies: [highAvailability, defaultDetection] }
 }
 
@@ -216,9 +216,6 @@ function controlPlaneLoss({ servers }: Facts): string {
   return servers!.working.size > 1 ? 'the control plane loses its majority' : 'the control plane dies with the node'
 }
 
-function sum(...times: Time[]): Time {
-  return {
-    ms: times.reduce((total, { ms }) => total + ms, 0),
-    unknowns: times.flatMap(({ unknowns = [] }) => unknowns),
-  }
+function sum(a: Time, b: Time): Time {
+  return { ms: a.ms + b.ms, unknowns: [...(a.unknowns ?? []), ...(b.unknowns ?? [])] }
 }

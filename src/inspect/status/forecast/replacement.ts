@@ -1,5 +1,6 @@
 /** Whether and when Kubernetes replaces a Pod whose node has died. It rules nodes out, and imitates no scheduler. */
 import type { NodeResource, PodResource } from '../../../api/index.ts'
+import { memoizedByName } from '../../../core/collections/memoized.ts'
 import { managedFieldsOf } from '../../../core/kubernetes/managed-fields.ts'
 import { shortList } from '../../../core/text/words.ts'
 import { whyExcluded } from '../../diagnose/index.ts'
@@ -49,9 +50,16 @@ export function otherNodesFor(pod: PodResource, { schedulable }: Facts): string[
   const { spec = {} } = pod
   // The scheduler's choice of a node has no field manager. So if the field has one, the Pod's template has set it.
   if (managedFieldsOf(pod).some(({ fieldsV1 }) => fieldsV1?.['f:spec']?.['f:nodeName'])) return []
-  const fits = (node: NodeResource) => node.metadata.name !== spec.nodeName && whyExcluded(spec, node) === undefined
-  return schedulable.filter(fits).map(({ metadata }) => metadata.name)
+  const { nodeSelector, tolerations, affinity } = spec
+  const placement = { nodeSelector, tolerations, affinity: { nodeAffinity: affinity?.nodeAffinity } }
+  return nodesFor(JSON.stringify(placement), schedulable).filter(node => node !== spec.nodeName)
 }
+
+/** By the placement as JSON, which most Pods have in common. */
+const nodesFor = memoizedByName((json, nodes: readonly NodeResource[]) => {
+  const placement = JSON.parse(json)
+  return nodes.filter(node => whyExcluded(placement, node) === undefined).map(({ metadata }) => metadata.name)
+})
 
 /** How long Kubernetes leaves the Pod on a node that it has found unreachable. The first matching toleration counts. */
 function tolerationMsOf({ spec }: PodResource): number {

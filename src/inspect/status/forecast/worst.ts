@@ -28,10 +28,12 @@ interface Trial {
 export function worstOf(service: ServiceFacts, facts: Facts): Worst {
   const outages = outagesOf(service, facts)
   const outage = outages.reduce((a, b) => (isWorse(b, a) ? b : a))
+  const unknowns = new Set(service.unknowns)
+  for (const one of outages) for (const unknown of one.unknowns ?? []) unknowns.add(unknown)
   return {
     outage,
     seconds: roundedSeconds(outage.ms),
-    unknowns: [...new Set([...service.unknowns, ...outages.flatMap(({ unknowns = [] }) => unknowns)])],
+    unknowns: [...unknowns],
     wait: outages.find(({ wait }) => wait)?.wait,
   }
 }
