@@ -21,7 +21,8 @@ export function whyStale(
   { isConnected, lost }: { readonly isConnected: boolean; readonly lost?: string },
   now: number,
 ): string | undefined {
+  if (!isConnected) return 'the page has no connection to metallbctl ui'
   const isOld = now - currentAt > MAX_AGE_MS
-  if (!isConnected || (isOld && now - heardAt > MAX_SILENCE_MS)) return NO_SERVER
+  if (isOld && now - heardAt > MAX_SILENCE_MS) return NO_SERVER
   return lost ?? (isOld ? 'the API server does not answer' : undefined)
 }

@@ -59,15 +59,25 @@ export function isOver({ faultAt, failedAt = 0, answeredAt = 0, recoveredAt = 0 
 }
 
 export function outageText(outage: Outage): string {
-  const { faultAt, failed, failedAt = 0, answeredAt = faultAt, longestMs, electedAt, arpAt } = outage
-  const ms = (time: number) => `${Math.round(time)} ms`
-  const steps = [
-    ...(electedAt === undefined ? [] : [`the next node decided after ${ms(electedAt - faultAt)}`]),
-    ...(arpAt === undefined ? [] : [`the client's ARP table followed after ${ms(arpAt - faultAt)}`]),
-    `${count(failed, 'request')} failed`,
-  ].join(', ')
+  const { faultAt, electedAt, arpAt } = outage
+  const sentences = [
+    requestsText(outage),
+    electedAt && `The next node decided after ${milliseconds(electedAt - faultAt)}.`,
+    arpAt && `The client's ARP table followed after ${milliseconds(arpAt - faultAt)}.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
+}
+
+function requestsText(outage: Outage): string {
+  const { faultAt, failed, failedAt = 0, answeredAt = faultAt, longestMs } = outage
+  const failures = `${count(failed, 'request')} failed`
   if (failedAt > answeredAt)
-    return `the outage still lasts, with no answer since ${clock(answeredAt)}. So far ${steps}.`
+    return `the outage still lasts, with no answer since ${clock(answeredAt)}. So far ${failures}.`
   if (answeredAt <= faultAt) return 'no request has ended yet.'
-  return `${isOver(outage) ? '' : 'so far '}${steps}, and the longest time without an answer was ${ms(longestMs)}.`
+  const figures = `${failures}, and the longest time without an answer was ${milliseconds(longestMs)}.`
+  return isOver(outage) ? figures : `so far ${figures}`
+}
+
+function milliseconds(ms: number): string {
+  return `${Math.round(ms)} ms`
 }

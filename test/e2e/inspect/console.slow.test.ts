@@ -149,9 +149,9 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await button('Lose 30 %: node1').click()
     await lab.loss('client', 100)
     await button('Go on').waitFor()
-    await see('main [aria-live]', /the outage still lasts, with no answer since .*So far .*\d{3} requests failed\.$/)
+    await see('main [aria-live]', /the outage still lasts, with no answer since .*So far \d{3} requests failed\./)
     await button('Heal everything').click()
-    await see('main [aria-live][aria-busy=false]', /\d{3} requests failed, and the longest .* was \d{4,} ms\.$/)
+    await see('main [aria-live][aria-busy=false]', /\d{3} requests failed, and the longest .* was \d{4,} ms\./)
   })
 
   test('a fault that the lab refuses is an error, and has no figures', async () => {
