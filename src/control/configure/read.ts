@@ -40,13 +40,19 @@ export async function readRequest(kube: Pick<KubeApi, 'list'>, settings: Setting
 }
 
 export async function readObjects(kube: Pick<KubeApi, 'list'>, namespace: string): Promise<ClusterObjects> {
-  const lists = await Promise.all(KINDS.map(type => kube.list(type, { namespace })))
+  const [lists, allNodes, allNamespaces, allServices, slices] = await Promise.all([
+    Promise.all(KINDS.map(type => kube.list(type, { namespace }))),
+    kube.list(nodes),
+    kube.list(namespaces),
+    kube.list(services),
+    kube.list(endpointSlices),
+  ])
   return {
     configuration: lists.flat(),
-    nodes: await kube.list(nodes),
-    namespaces: await kube.list(namespaces),
-    services: await kube.list(services),
-    endpointSlices: await kube.list(endpointSlices),
+    nodes: allNodes,
+    namespaces: allNamespaces,
+    services: allServices,
+    endpointSlices: slices,
   }
 }
 

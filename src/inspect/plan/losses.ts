@@ -37,10 +37,14 @@ export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }
   const plansWith = (configuration: readonly KubeObject[]) =>
     [actual, healthy].map(view => plansOf({ ...view, configuration }, options))
   const before = plansWith(cluster.configuration)
+  // Most upgrades change no configuration, and planning thousands of Services again would take seconds.
+  const isStored = (configuration: readonly KubeObject[]) =>
+    configuration.length === cluster.configuration.length &&
+    configuration.every((object, index) => object === cluster.configuration[index])
   return configuration => {
     // Until the first pool is created, as after a new installation, the controller leaves every status as it is.
     if (pools.length === 0 && !configuration.some(isPool)) return []
-    const after = plansWith(configuration)
+    const after = isStored(configuration) ? before : plansWith(configuration)
     return services.flatMap(resource => {
       const { key, ingress } = parseService(resource)
       const viewsIn = (plans: readonly Plans[]) => plans.map(view => view.get(key))

@@ -1,6 +1,6 @@
 /** What would keep MetalLB from serving in this cluster. These checks run before the build. */
 
-import { parseNode } from '../../api/index.ts'
+import { parseNode, type ServiceResource } from '../../api/index.ts'
 import { isFromValues } from '../../control/configure/index.ts'
 import { formatWithHint } from '../../core/config/index.ts'
 import { formatPrefix, parseAddressEntry, prefixOf, prefixRange, rangeContains } from '../../core/ip/index.ts'
@@ -20,6 +20,7 @@ import type { Values } from '../values.ts'
 import type { ClusterState } from './observation.ts'
 
 export interface Facts extends ClusterState {
+  readonly services: readonly ServiceResource[]
   /** The values that the user has given, now or earlier. */
   readonly values: Values
   /** The pools, advertisements and peers that the chart makes of them. */

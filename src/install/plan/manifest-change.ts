@@ -125,6 +125,7 @@ export function manifestChange(observation: Observation, request: Request, propo
     findings: [
       ...checkCluster({
         ...situation.state,
+        services: situation.jobObjects.services,
         values,
         configuration: [],
         stored: decision.stored,

@@ -1,5 +1,4 @@
 /** All that the plan knows of the cluster. It is plain data, so a test can keep it in a file. */
-import type { ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects } from '../../control/configure/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Finding } from '../finding.ts'
@@ -12,7 +11,6 @@ export interface ClusterState {
   /** Only those with Linux. */
   readonly nodes: readonly Node[]
   readonly pods: readonly Pod[]
-  readonly services: readonly ServiceResource[]
   readonly workloads: readonly Workload[]
   readonly pools: readonly KubeObject[]
   /** Those of upstream's 0.13. */

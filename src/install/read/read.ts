@@ -5,7 +5,6 @@ import {
   type ConfigMapResource,
   frrConfigurations,
   ipAddressPools,
-  type ServiceResource,
   validatingWebhookConfigurations,
 } from '../../api/index.ts'
 import { type ClusterObjects, readObjects } from '../../control/configure/index.ts'
@@ -133,10 +132,9 @@ function ignoreFailure(error: Error): undefined {
 }
 
 async function readState(cluster: Cluster): Promise<ClusterState> {
-  const [nodes, pods, services, workloads, pools, oldPools, [proxy]] = await Promise.all([
+  const [nodes, pods, workloads, pools, oldPools, [proxy]] = await Promise.all([
     cluster.nodes(),
     cluster.get<Pod>('pods', '--all-namespaces'),
-    cluster.get<ServiceResource>('services', '--all-namespaces'),
     cluster.get<Workload>('deployments,daemonsets', '--all-namespaces', '--show-managed-fields'),
     cluster.list(ipAddressPools),
     cluster.list(addressPools),
@@ -145,7 +143,6 @@ async function readState(cluster: Cluster): Promise<ClusterState> {
   return {
     nodes,
     pods,
-    services,
     workloads,
     pools,
     addressPools: oldPools,

@@ -33,17 +33,18 @@ export async function tryOut(host: Host, request: Request, situation: Situation,
   }
   if (proposal.way === 'images only') return { ...common, pods: await tryPodsOf([]) }
 
-  const [tried, statusFailure] = await Promise.all([
+  const [tried, statusFailure, validation] = await Promise.all([
     proposal.way === 'helm'
       ? tryChart(host, situation, proposal)
       : tryManifests(cluster, proposal.objectsWith(delivery.images)),
     findStatusFailure(cluster),
+    proposal.verb === 'take over' && running ? validate() : undefined,
   ])
   return {
     ...common,
     ...tried,
     pods: await tryPodsOf(tried.objects),
-    validation: proposal.verb === 'take over' && running ? await validate() : undefined,
+    validation,
     statusFailure,
   }
 }
