@@ -1,123 +1,24 @@
-// Measures `metallbctl status`, `get` and `explain ADDRESS`, from the start of the built program to its end. The API
-// server only sends objects that it has in memory, and its time is included.
-// Run: npm run bench -- commands [SERVICES, 10000]
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { loadavg, tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { table } from '../src/adapters/system/terminal.ts'
-import type { KubeObject } from '../src/core/kubernetes/object.ts'
-import { locate } from '../src/inspect/source/index.ts'
-import { run } from '../src/lab/index.ts'
-import {
-  advertisement,
-  announcement,
-  node,
-  pod,
-  pool,
-  service,
-  slice,
-  speakerPod,
-  withMetadata,
-} from '../src/testing/kubernetes/cluster-objects.ts'
-import { serveObjects } from '../src/testing/kubernetes/static-api.ts'
+// Measures metallbctl, from the start of the built program to its end.
+// npm run bench -- commands [SERVICES, 10000]                 status, get and explain, with objects in memory
+// npm run bench -- commands --cluster [SERVICES…, 200 2000]   all that read a cluster, with real daemons. Needs root.
+import { needsUpstream } from '../test/framework/upstream-files.ts'
+import { installPrograms, runInNetwork } from './churn/launch.ts'
+import { parseOptions, resultsOf } from './churn/options.ts'
 
-const RUNS = 3
-const count = Number(process.argv[2] ?? 10_000)
-const nodes = Array.from({ length: 100 }, (_, index) => `node${index}`)
-const numbers = Array.from({ length: count }, (_, index) => index)
-const addressOf = (index: number) => `10.1.${index >> 8}.${index & 255}`
-const ownerOf = (index: number) => nodes[index % nodes.length]!
+const [first, ...sizes] = process.argv.slice(2)
+if (first === '--cluster') await inClusters(sizes.length > 0 ? sizes : ['200', '2000'])
+else await import('./commands/in-memory.ts')
 
-/** Real objects have about 1 KiB that no command looks at. */
-const FIELDS = Object.fromEntries(numbers.slice(0, 60).map(index => [`f:field${index}`, {}]))
-const asStored = (object: KubeObject) =>
-  withMetadata(locate(object, 'metallb-system'), {
-    creationTimestamp: '2026-01-01T00:00:00Z',
-    ...{ managedFields: [{ manager: 'kubectl', operation: 'Update', fieldsV1: FIELDS }] },
-  })
-
-/** The Pods are on the node that announces the Service, and on the next ones. */
-function sliceOf(index: number, pods: number): KubeObject {
-  const endpoints = Array.from({ length: pods }, (_, at) => {
-    const name = `web-${index}-${at}`
-    return {
-      addresses: [`10.0.0.${at + 1}`],
-      nodeName: ownerOf(index + at),
-      targetRef: { kind: 'Pod', name, uid: name },
-    }
-  })
-  return Object.assign(slice(`web-${index}`, ownerOf(index)), { endpoints })
+async function inClusters(sizes: readonly string[]): Promise<void> {
+  const { skip } = needsUpstream()
+  if (skip) {
+    console.error(`metallb: ${skip}`)
+    process.exit(2)
+  }
+  installPrograms('ours')
+  for (const size of sizes) {
+    const args = [`--services=${size}`, '--name=benchctl']
+    const options = parseOptions(args)
+    await runInNetwork(options.name, ['bench/commands/in-cluster.ts', ...args], resultsOf(options, 'ours'))
+  }
 }
-
-function installation(podsOfEach: number, controllerFlags: string[] = []): KubeObject[] {
-  return [
-    pod('controller', 'controller', undefined, { containers: [{ args: controllerFlags }] }),
-    ...nodes.flatMap(name => [node(name), speakerPod(name)]),
-    pool('all', [`${addressOf(0)}-${addressOf(count - 1)}`]),
-    ...numbers.flatMap(index => [service(`web-${index}`, addressOf(index)), sliceOf(index, podsOfEach)]),
-  ]
-}
-
-const installed = installation(1)
-const announced = [
-  advertisement,
-  ...numbers.map(index => announcement('ServiceL2Status', `web-${index}`, ownerOf(index))),
-]
-const working = [...installed, ...announced]
-/** The forecast has the most to do: it repeats the controller's decision on endpoint removal for each node. */
-const replicated = [...installation(3, ['--fast-endpoint-removal']), ...announced]
-const waiting = numbers.slice(0, 1000).map(index => service(`late-${index}`))
-
-const pools = numbers.slice(0, 1000).map(index => pool(`more-${index}`, [`10.2.${index >> 2}.${index & 3}/32`]))
-
-const CASES: [name: string, objects: KubeObject[], command: string, exitCode: number][] = [
-  ['all work', working, 'status', 0],
-  ['all work, 3 Pods each', replicated, 'status', 0],
-  ['none is announced', installed, 'status', 1],
-  ['none is announced, 1,000 pools', [...installed, ...pools], 'status', 1],
-  ['1,000 more find the pool full', [...working, ...waiting], 'status', 1],
-  ['all work', working, 'get addresses', 0],
-  ['all work', working, 'get addresses -o yaml', 0],
-  // No speaker answers here, so the forecast reports the times as not known.
-  ['all work, 3 Pods each', replicated, 'get failover', 2],
-  ['all work', working, 'get pools', 0],
-  ['all work', working, 'get nodes', 0],
-  ['all work', working, `explain ${addressOf(count - 1)}`, 0],
-  ['all work', working, 'explain 192.0.2.1', 1],
-]
-
-const REPORT_CPU = 'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.cpuUsage())))'
-const directory = mkdtempSync(join(tmpdir(), 'commands-'))
-const kubeconfig = join(directory, 'kubeconfig')
-const median = (values: number[]) => Math.round(values.sort((a, b) => a - b)[values.length >> 1]!)
-
-async function measure(command: string, exitCode: number) {
-  const program = [process.execPath, '--import', REPORT_CPU, 'dist/tools/metallbctl.js']
-  const began = performance.now()
-  const { code, stderr } = await run([...program, ...command.split(' '), '--kubeconfig', kubeconfig])
-  const wallMs = performance.now() - began
-  if (code !== exitCode) throw new Error(`${command} ended with ${code}: ${stderr}`)
-  const { user, system } = JSON.parse(stderr.trimEnd().split('\n').at(-1)!)
-  return { wallMs, cpuMs: (user + system) / 1000 }
-}
-
-const results = []
-for (const [services, objects, command, exitCode] of CASES) {
-  const api = await serveObjects(objects.map(asStored))
-  writeFileSync(kubeconfig, api.kubeconfig)
-  const runs = []
-  for (let turn = 0; turn < RUNS; turn++) runs.push(await measure(command, exitCode))
-  api.close()
-  results.push({
-    command,
-    services,
-    wallMs: median(runs.map(one => one.wallMs)),
-    cpuMs: median(runs.map(one => one.cpuMs)),
-  })
-}
-rmSync(directory, { recursive: true })
-
-console.log(table([['command', 'Services', 'ms', 'CPU ms'], ...results.map(row => Object.values(row).map(String))]))
-mkdirSync('bench/results', { recursive: true })
-const report = { services: count, nodes: nodes.length, load: loadavg()[0], results }
-writeFileSync('bench/results/commands.json', `${JSON.stringify(report, null, 2)}\n`)

@@ -8,7 +8,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'address-burst': 'ARP latency while 20,000 addresses come and go on the node, and 30 interfaces go down (root)',
   'avoid-dead-nodes': 'from the verdict on a dead node to the rules, for many Services and for a large one (root)',
   churn: 'CPU time, memory and API requests in a large, busy cluster, compared with upstream (root)',
-  commands: 'metallbctl status, get and explain ADDRESS with 10,000 Services',
+  commands: 'metallbctl status, get and explain with 10,000 Services; with --cluster all commands (root)',
   'bgp-modes': 'from a Service to the route in a router, in native, FRR and frr-k8s mode (root)',
   'bgp-path': 'how long a router with FRR or BIRD uses a failed node, with BFD at 50 ms × 3 (root)',
   failover: 'failed requests when a node fails or restarts its speaker, compared with keepalived (root)',

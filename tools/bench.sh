@@ -8,6 +8,8 @@ case ${1:-} in
     install_for_lab
     install_debian ping=iputils-ping
     ;;&
+  commands) [ "${2:-}" != --cluster ] || install_for_lab ;;&
+  all | commands) install_debian /usr/bin/time=time ;;&
   all | failover) install_debian keepalived=keepalived ;;&
   all | idle-cluster) install_for_cluster ;;&
   all | bgp-modes)

@@ -26,7 +26,8 @@ export async function runInNetwork(name: string, args: readonly string[], result
     mkdirSync(labDirectory(name), { mode: 0o700 })
     await buildNetwork(plan)
     const [program = '', ...rest] = [...inside(plan.control), process.execPath, ...args]
-    const env = { PATH, UPSTREAM_MANIFESTS: process.env.UPSTREAM_MANIFESTS }
+    // Without HOME, kubectl would keep its cache in the checkout.
+    const env = { PATH, HOME: process.env.HOME, UPSTREAM_MANIFESTS: process.env.UPSTREAM_MANIFESTS }
     const { status } = spawnSync(program, rest, { cwd: ROOT, stdio: 'inherit', env })
     if (status !== 0) throw new Error(`the run failed; its logs are in ${results}`)
   } finally {

@@ -121,7 +121,7 @@ const allRows = (options: Options): Row[] => [
 ]
 
 /** Ends when the status objects show that every Service is announced. */
-async function start(cluster: Cluster): Promise<void> {
+export async function start(cluster: Cluster): Promise<void> {
   const { plan, options } = cluster
   await Promise.all([cluster.startController(), ...plan.nodes.map(node => cluster.startSpeaker(node))])
   const byLayer2 = options.simulate && options.present > 0 ? 1 : options.services // simulated speakers write none

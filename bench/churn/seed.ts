@@ -23,7 +23,7 @@ export async function seedServices(kube: KubeClient, count: number): Promise<voi
     message: metadata.annotations![annotation],
     lastTransitionTime: service.metadata.creationTimestamp,
   }))
-  const first = JSON.stringify({
+  await seedCopies(count, {
     [`ipaddresses/${clusterIp(0)}`]: {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'IPAddress',
@@ -43,6 +43,11 @@ export async function seedServices(kube: KubeClient, count: number): Promise<voi
     },
     [`endpointslices/default/${metadata.name}`]: await completed(kube, endpointSlices, sliceOf(metadata.name)),
   })
+}
+
+/** Stores the objects of the first load balancer, by their keys in etcd, and the like for each further one. */
+export async function seedCopies(count: number, objects: Readonly<Record<string, object>>): Promise<void> {
+  const first = JSON.stringify(objects)
   for (let from = 0; from < count; from += BATCH) {
     const success = Array.from({ length: Math.min(BATCH, count - from) }, (_, n) => putsOf(first, from + n)).flat()
     const answer = await fetch(`${ETCD}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) })
@@ -52,7 +57,7 @@ export async function seedServices(kube: KubeClient, count: number): Promise<voi
 }
 
 /** With defaults and managed fields, as the API server would store it. */
-async function completed<T extends KubeObject>(kube: KubeClient, type: ResourceType<T>, object: T): Promise<T> {
+export async function completed<T extends KubeObject>(kube: KubeClient, type: ResourceType<T>, object: T): Promise<T> {
   const path = `${collectionPath(type, 'default')}?dryRun=All`
   const { status, text } = await kube.connection.request({ method: 'POST', path, body: JSON.stringify(object) })
   if (status !== 201) throw new Error(text)
