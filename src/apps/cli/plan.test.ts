@@ -24,6 +24,13 @@ test('a changed pool moves a Service, in JSON and as the guide shows', () => {
   assert.equal(text.slice(text.indexOf('Changes')), shown)
 })
 
+test('the first line says what was compared, and that no cluster was read', () => {
+  const [cluster, change] = [`${EXAMPLE}/cluster.yaml`, `${EXAMPLE}/change.yaml`]
+  const firstLine = (...args: string[]) => plan(args).stdout.split('\n')[0]!
+  assert.match(firstLine('-f', change), /^Compared: .*change\.yaml .*statuses.*\. No cluster was read.*--live --with/)
+  assert.match(firstLine('-f', cluster, '--with', change), /cluster\.yaml before and after .*change\.yaml\. No cluster/)
+})
+
 test('the exit code tells the kind of error', () => {
   const bad = 'apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: { name: p }\nspec: { addresses: [x] }\n'
   const invalid = plan(['-f', '-'], bad)

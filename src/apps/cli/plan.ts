@@ -1,9 +1,11 @@
 /** `metallbctl plan`: predicts addresses and announcements from files or a cluster, before and after a change. */
 
 import { print, printError, style, table } from '../../adapters/system/terminal.ts'
+import { nameOf } from '../../adapters/system/text-file.ts'
 import { prependText } from '../../core/announcement/index.ts'
 import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reasons/reason.ts'
+import { escapeControls } from '../../core/text/controls.ts'
 import { shortList } from '../../core/text/words.ts'
 import { Failed } from '../../inspect/failed.ts'
 import {
@@ -77,16 +79,28 @@ function invalid(problems: readonly Problem[], what: string): Failed {
 }
 
 function printPlan(
-  { output }: Values,
+  values: Values,
   { services, warnings }: Planned,
   changes: readonly PlannedChange[],
   assumptions: readonly string[],
 ): number {
+  if (values.output !== 'json') print(`Compared: ${comparisonText(values)}\n\n`)
   for (const warning of warnings) printError(`metallbctl plan: warning: ${formatProblem(warning)}\n`)
   for (const assumption of assumptions) printError(`metallbctl plan: assumed: ${assumption}\n`)
-  if (output === 'json') printJson(services, changes, assumptions)
+  if (values.output === 'json') printJson(services, changes, assumptions)
   else print(textOf(services, changes))
   return EXIT.ok
+}
+
+/** "No changes" says nothing about a cluster that was not read. */
+function comparisonText({ live, file, with: change = [] }: Values): string {
+  const names = (paths: readonly string[]) => escapeControls(shortList(paths.map(nameOf)))
+  const subject = live ? 'the cluster' : names(file)
+  const compared =
+    change.length > 0
+      ? `${subject} before and after applying ${names(change)}`
+      : `the plan for ${subject} with the addresses in the statuses of ${live ? 'its Services' : 'the Services there'}`
+  return live ? compared : `${compared}. No cluster was read: for that, run plan --live --with FILE`
 }
 
 /** Element by element: the routes of every node of a large cluster do not fit into one string. */

@@ -17,6 +17,7 @@ export { MAX_PAUSE_MS, type WaitReason, whyWaitOutPause } from './failover-time.
 export * from './interfaces.ts'
 export { keepPools, strandedBy } from './kept-pools.ts'
 export * from './layer2.ts'
+export { layer2Warnings } from './layer2-warnings.ts'
 export { type Minority, minorityOf } from './majority.ts'
 export { linkTag, UNNAMED_LINKS, whyNoNdp } from './ndp-links.ts'
 export { nodeAddressesIn } from './node-addresses.ts'

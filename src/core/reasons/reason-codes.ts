@@ -56,6 +56,7 @@ export type AllocationCode =
 /** Why a node announces a Service, or does not. */
 export type AnnouncementCode =
   | 'addressOfNode'
+  | 'addressesShareNode'
   | 'aggregateLeavesPool'
   | 'aggregateWithLocalPolicy'
   | 'announceFailed'
@@ -100,6 +101,7 @@ export type AnnouncementCode =
   | 'ownNodeCannotAnnounce'
   | 'owner'
   | 'ownerMayBePausing'
+  | 'preferredNodeMissing'
   | 'serviceDeleted'
   | 'sharedIPWithServiceSelector'
   | 'speakerTooOld'

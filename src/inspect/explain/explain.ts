@@ -10,6 +10,7 @@ import {
   explainLayer2,
   holdersIn,
   type Layer2Explanation,
+  layer2Warnings,
   type NodeExplanation,
 } from '../../core/announcement/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
@@ -64,6 +65,8 @@ export interface Explained {
     readonly nodes: readonly WithSource<NodeExplanation>[]
     readonly announcers: Announcers
   }
+  /** What the Service's annotations ask of layer 2 in vain. Absent if there is nothing. */
+  readonly layer2Warnings?: readonly Reason[]
   readonly bgp: Omit<BgpExplanation, 'nodes'> & { readonly nodes: readonly WithSource<BgpNodeExplanation>[] }
   /** Nodes whose ServiceL2Status says that they announce the Service. */
   readonly reported: readonly string[]
@@ -120,6 +123,7 @@ export function explainService(
   const reported = reportedNodes(cluster, service)
   const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? state.options.lbClass
   const controller = controllerTrouble(cluster)
+  const warnings = layer2Warnings(service, layer2.order.length > 0 ? layer2.addresses : [], state)
   return {
     kind: 'explained',
     service,
@@ -132,6 +136,7 @@ export function explainService(
           nodes: withUnansweredNotes(layer2Nodes, answers),
           announcers: announcersOf(layer2Nodes, reported, state.members, answers),
         },
+    ...(warnings.length > 0 && { layer2Warnings: warnings }),
     bgp: { ...bgp, nodes: withUnansweredNotes(bgpNodes, answers) },
     reported,
     ...(cluster.unread?.includes('servicel2statuses') && { isReportUnread: true }),

@@ -17,6 +17,7 @@ import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import { excerpt } from '../../core/text/excerpt.ts'
 import { nearest } from '../../core/text/nearest.ts'
 import type { Placed } from './documents.ts'
+import { encryptedIn } from './encrypted.ts'
 import type { Corrected } from './misread.ts'
 
 export const SECTIONS: Readonly<Record<string, ResourceType>> = {
@@ -73,7 +74,7 @@ export function configurationOf(values: Placed, unread: readonly string[] = []):
     metadata: { name: values.place('').file },
     isComplete: unread.length === 0,
   }
-  return { values: { object, place: values.place, ...findings }, entries }
+  return { values: { object, place: values.place, ...findings, ...encryptedIn(values.value) }, entries }
 }
 
 /** The stored objects that the chart would delete, because the change has values without their entries. */

@@ -1,3 +1,4 @@
+export { concernsEncrypted, encryptedPaths, isEncrypted, ownPaths, withPlaceholderKeys } from './encrypted.ts'
 export { mayBeValuesFile } from './helm-sources.ts'
 export { HELM_VALUES, removedEntries } from './helm-values.ts'
 export { isTooDeep, MAX_INPUT_BYTES, MIB } from './limits.ts'

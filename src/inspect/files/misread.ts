@@ -5,6 +5,7 @@ import type { Finding } from '../../core/config/index.ts'
 import { copiedAnnotations, misplacedAnnotations } from '../../core/kubernetes/annotation-names.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { withPlainAsNumbers } from './as-numbers.ts'
+import { encryptedIn, isEncrypted } from './encrypted.ts'
 import { checkOtherKind } from './other-kinds.ts'
 
 /** The kinds that commands read, with their API groups. */
@@ -40,6 +41,8 @@ export interface Corrected {
   readonly misread: readonly Finding[]
   /** What has no effect, in objects of Kubernetes itself. */
   readonly ignored: readonly Finding[]
+  /** The paths of values that are encrypted. Absent if there is none, or if commands do not read the kind. */
+  readonly encrypted?: readonly string[]
 }
 
 /** `written` is the text of a field in the file. */
@@ -61,7 +64,8 @@ export function corrected(given: KubeObject, written: (path: string) => string):
   if (kind === 'Service') meant = correctedService(object, misread)
   if (kind === 'BGPPeer') meant = withPlainAsNumbers(object, written, misread)
   const ignored = [...findings.filter(({ unknown }) => unknown), ...annotationsWithoutEffect(meant)]
-  return { object: meant, misread, ignored }
+  const mayBeRead = isRead(meant) || isEncrypted(kind)
+  return { object: meant, misread, ignored, ...(mayBeRead && encryptedIn(given)) }
 }
 
 /** Only in objects that people wrote. Charts give the headless Service of an application the same annotations. */

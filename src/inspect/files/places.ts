@@ -75,7 +75,7 @@ export function nodeAt(document: Document, root: Node, path: string, part: Part)
 }
 
 /** Splits paths such as `spec.addresses[1]` and `metadata.labels[a.b/c]`. */
-function stepsOf(path: string): string[] {
+export function stepsOf(path: string): string[] {
   return [...path.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)].map(([, index, name]) => index ?? name!)
 }
 

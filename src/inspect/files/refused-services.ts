@@ -22,7 +22,7 @@ export function isServicePatch(object: ServiceResource): boolean {
   return isLoadBalancerService(object) && object.spec?.ports === undefined && object.spec?.selector === undefined
 }
 
-function isLoadBalancerService({ kind, spec }: ServiceResource): boolean {
+export function isLoadBalancerService({ kind, spec }: ServiceResource): boolean {
   return kind === 'Service' && spec?.type === 'LoadBalancer'
 }
 

@@ -4,16 +4,20 @@ import { type Finding, formatProblem } from '../../core/config/index.ts'
 import { unknownAnnotations } from '../../core/kubernetes/annotation-names.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
+import { concernsEncrypted, encryptedPaths, withPlaceholderKeys } from './encrypted.ts'
 import type { FileObject } from './objects.ts'
-import { serviceRefusals } from './refused-services.ts'
+import { isLoadBalancerService, serviceRefusals } from './refused-services.ts'
 import { withoutRepeats } from './repeated.ts'
 
 /**
  * The objects, and a line for each field or annotation that has no effect, or makes a Service invalid.
- * @throws UnreadableFile for a field that it would refuse, or a kind or version that does not exist
+ * @throws UnreadableFile for a field that it would refuse, a kind or version that does not exist, or an
+ * encrypted setting
  */
 export function usable(given: readonly FileObject[]): { objects: KubeObject[]; dropped: string[] } {
-  const written = withoutRepeats(given)
+  const written = withoutRepeats(given).map(withPlaceholderKeys)
+  const encrypted = written.flatMap(encryptedLines)
+  if (encrypted.length > 0) throw new UnreadableFile(encrypted.join('\n'))
   const findings = written.flatMap(one => schemaFindings(one).map(finding => ({ one, finding })))
   const dropped = [
     ...findings.filter(({ finding }) => finding.unknown).map(({ one, finding }) => lineFor(one, finding)),
@@ -27,8 +31,19 @@ export function usable(given: readonly FileObject[]): { objects: KubeObject[]; d
 }
 
 /** `$patch: delete` is an instruction for `plan --with`, not a field. */
-function schemaFindings({ object }: FileObject): SchemaFinding[] {
-  return isOurs(object) ? checkSchema(object).filter(({ path }) => path !== '$patch') : []
+function schemaFindings({ object, encrypted }: FileObject): SchemaFinding[] {
+  if (!isOurs(object)) return []
+  return checkSchema(object).filter(({ path }) => path !== '$patch' && !concernsEncrypted(path, encrypted))
+}
+
+/** Nothing can be calculated without the settings of the configuration and of the Services. */
+function encryptedLines(written: FileObject): string[] {
+  const { object, encrypted } = written
+  if (encrypted === undefined || !(isOurs(object) || isLoadBalancerService(object))) return []
+  const hint = 'decrypt the file first, as with sops --decrypt'
+  return encryptedPaths(object)
+    .filter(path => path.startsWith('spec.') || path.startsWith('metadata.annotations[metallb.'))
+    .map(path => lineFor(written, { path, message: 'the value is encrypted', hint }))
 }
 
 /** The annotations of a Service are among its reasons. */

@@ -4,18 +4,20 @@ import {
   admit,
   asSeenBy,
   type BgpDecision,
+  type BgpNodeExplanation,
   type ClusterState,
   decideBgp,
   drainOf,
   explainBgp,
   explainLayer2,
   type Layer2Planner,
+  layer2Warnings,
   reaches,
   SharedRoutes,
 } from '../../core/announcement/index.ts'
 import type { Winners } from '../../core/election/index.ts'
-import { type Address, formatAddress, formatPrefix } from '../../core/ip/index.ts'
-import type { Service } from '../../core/kubernetes/service.ts'
+import { type Address, formatAddress, formatPrefix, parseAddress } from '../../core/ip/index.ts'
+import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import type { Reason } from '../../core/reasons/reason.ts'
 import { endpointNodes, type NodeGroup, nodeGroups, nodeGroupsFor } from './node-groups.ts'
 
@@ -61,9 +63,37 @@ interface Planned {
   readonly warnings: readonly Reason[]
 }
 
-export const NOTHING_PLANNED: Planned = { announcements: [], warnings: [] }
+const NOTHING_PLANNED: Planned = { announcements: [], warnings: [] }
 
-export function planLayer2(admitted: Admitted, state: ClusterState, planner: Layer2Planner, winners: Winners): Planned {
+export interface ServiceAnnouncements {
+  readonly announcements: readonly PlannedAnnouncement[]
+  /** What is wrong with the announcements, or why there is none. With repetitions. */
+  readonly reasons: readonly Reason[]
+  /** What the Service's annotations ask for in vain. */
+  readonly mistakes: readonly Reason[]
+}
+
+export function planAnnouncements(
+  service: Service,
+  state: ClusterState,
+  planner: Layer2Planner,
+  winners: Winners,
+): ServiceAnnouncements {
+  const admission = admit(service, state.config)
+  const isAdmitted = handlesClass(service, state.options.lbClass) && 'pool' in admission
+  const layer2 = isAdmitted ? planLayer2(admission, state, planner, winners) : NOTHING_PLANNED
+  const bgp = isAdmitted ? planBgp(admission, state) : NOTHING_PLANNED
+  const announcements = [...layer2.announcements, ...bgp.announcements]
+  const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, state)
+  const answered = layer2.announcements.map(({ address }) => parseAddress(address)!)
+  return {
+    announcements,
+    reasons: [...layer2.warnings, ...bgp.warnings, ...silence],
+    mistakes: layer2Warnings(service, answered, state),
+  }
+}
+
+function planLayer2(admitted: Admitted, state: ClusterState, planner: Layer2Planner, winners: Winners): Planned {
   const owner = planner.ownerOf(admitted, winners)
   if (owner === undefined) return NOTHING_PLANNED
   const drained = drainOf(owner.node, state) !== undefined
@@ -82,7 +112,7 @@ export function planLayer2(admitted: Admitted, state: ClusterState, planner: Lay
 }
 
 /** A node without a speaker or a peer announces nothing. */
-export function planBgp(admitted: Admitted, state: ClusterState): Planned {
+function planBgp(admitted: Admitted, state: ClusterState): Planned {
   if (!hasAdvertisement(admitted, state.config.bgp?.advertisements)) return NOTHING_PLANNED
   const parts = nodeGroupsFor(admitted, state)
     .filter(([node]) => state.members?.has(node!) ?? true)
@@ -125,21 +155,28 @@ function planRoutes(
 }
 
 /** The reasons of the protocols that have an advertisement for the pool; without any, those of layer 2. */
-export function whyNotAnnounced(service: Service, state: ClusterState): Reason[] {
+function whyNotAnnounced(service: Service, state: ClusterState): Reason[] {
   const admission = admit(service, state.config)
   if ('reasons' in admission) return [...explainLayer2(service, state, []).refused]
   const names = state.nodes.size <= MAX_LISTED_NODES ? undefined : exampleNodes(admission, state)
   const layer2 = explainLayer2(service, state, names)
   const ofLayer2 = [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
   if (!hasAdvertisement(admission, state.config.bgp?.advertisements)) return ofLayer2
-  const ofBgp = explainBgp(service, state, names).nodes.flatMap(({ announces, reasons }) => (announces ? [] : reasons))
+  const ofBgp = explainBgp(service, state, names).nodes.flatMap(whyNoRoute)
   return hasAdvertisement(admission, state.config.l2Advertisements) ? [...ofLayer2, ...ofBgp] : ofBgp
+}
+
+/** The warnings of a node say if it has only peers that do not take the route. */
+function whyNoRoute({ announces, reasons, warnings }: BgpNodeExplanation): readonly Reason[] {
+  if (!announces) return reasons
+  if (warnings.some(({ code }) => code === 'noMatchingPeer' || code === 'noPeerForFamily')) return []
+  return [{ code: 'noMatchingPeer', message: 'no BGPPeer selects a node that may announce the service' }]
 }
 
 function exampleNodes(admitted: Admitted, state: ClusterState): string[] {
   return [...endpointNodes(admitted, state), ...nodeGroups(state).map(([first]) => first!)].slice(0, MAX_LISTED_NODES)
 }
 
-function hasAdvertisement({ pool }: Admitted, ads: readonly { pools: ReadonlySet<string> }[] = []): boolean {
+export function hasAdvertisement({ pool }: Admitted, ads: readonly { pools: ReadonlySet<string> }[] = []): boolean {
   return ads.some(({ pools }) => pools.has(pool.name))
 }

@@ -1,4 +1,11 @@
-export { byNode, MAX_LISTED_NODES, type PlannedAnnouncement } from './announcements.ts'
+export {
+  byNode,
+  hasAdvertisement,
+  MAX_LISTED_NODES,
+  type PlannedAnnouncement,
+  planAnnouncements,
+  type ServiceAnnouncements,
+} from './announcements.ts'
 export { ignoredEndpoints } from './assumed-endpoints.ts'
 export { planAssumptions } from './assumptions.ts'
 export { withChange } from './change.ts'

@@ -1,6 +1,6 @@
 import { lintPoolInterfaces, parseService } from '../../api/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
-import { admit, type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
+import { type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
@@ -15,7 +15,7 @@ import {
   misplacedProblems,
   parsedConfig,
 } from '../source/index.ts'
-import { NOTHING_PLANNED, type PlannedAnnouncement, planBgp, planLayer2, whyNotAnnounced } from './announcements.ts'
+import { type PlannedAnnouncement, planAnnouncements } from './announcements.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
 import { runAtOnce, type Steps } from './steps.ts'
@@ -103,20 +103,15 @@ function planService(
   const { reasons = [], events = [] } = outcomes.get(key) ?? {}
   const isOurs = handlesClass(service, state.options.lbClass)
   const explained = isOurs ? explainAllocation(allocator, service).reasons : []
-  const admission = admit(service, state.config)
-  const isAdmitted = isOurs && 'pool' in admission
-  const layer2 = isAdmitted ? planLayer2(admission, state, planner, winners) : NOTHING_PLANNED
-  const bgp = isAdmitted ? planBgp(admission, state) : NOTHING_PLANNED
-  const announcements = [...layer2.announcements, ...bgp.announcements]
-  const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, state)
+  const planned = planAnnouncements(service, state, planner, winners)
   const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
     namespace,
     name,
     addresses,
     pool: allocator.allocationOf(key)?.pool ?? null,
-    reasons: distinct([...reasons, ...explained, ...layer2.warnings, ...bgp.warnings, ...silence]),
-    announcements,
+    reasons: distinct([...reasons, ...explained, ...planned.reasons, ...planned.mistakes]),
+    announcements: planned.announcements,
     events: events.map(({ type, reason, message }) => ({ type, reason, message })),
   }
 }

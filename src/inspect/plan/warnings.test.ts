@@ -171,3 +171,24 @@ test('a stored pool with a list of interfaces stays in force, with a warning', (
   const listing = withMetadata(lan, { annotations: { 'metallb.io/dhcp-interface': 'eth0,enp1s0' } })
   assert.match(plan([listing]).warnings[0]?.message ?? '', /"eth0,enp1s0" is not the name of an interface/)
 })
+
+test('plan and explain say that a preferred node does not exist, if any Node is known', () => {
+  const web = withMetadata(service('web', '192.0.2.1'), { annotations: { 'metallb.io/preferred-node': 'n-2' } })
+  const warningsWith = (...nodes: string[]) => {
+    const objects = [lan, advertisement, web, slice('web', 'n1'), ...nodes.map(node)]
+    return [plan(objects).services[0]!.reasons, explain(objects).layer2Warnings ?? []].map(reasons =>
+      reasons.filter(({ code }) => code === 'preferredNodeMissing').map(({ message }) => message),
+    )
+  }
+  const message = 'there is no node "n-2", so the annotation has no effect: did you mean n2?'
+  assert.deepEqual(warningsWith('n1', 'n2'), [[message], [message]])
+  assert.deepEqual(warningsWith('n1', 'n-2'), [[], []])
+  assert.deepEqual(warningsWith(), [[], []])
+})
+
+test('plan says that the addresses of one family share a node, and keeps them there', () => {
+  const web = withMetadata(service('web'), { annotations: { 'metallb.io/addresses-per-family': '3' } })
+  const [planned] = plan([lan, advertisement, web, slice('web', 'n1'), ...['n1', 'n2', 'n3'].map(node)]).services
+  assert.equal(new Set(planned!.announcements.flatMap(({ nodes }) => nodes)).size, 1)
+  assert.ok(planned!.reasons.some(({ code }) => code === 'addressesShareNode'))
+})

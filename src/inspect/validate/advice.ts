@@ -23,6 +23,8 @@ export interface AdviceOptions {
   readonly lbClass?: string
   /** The files have a kustomization that changes objects, so they may be patches, or be meant for several clusters. */
   readonly needsKustomize?: boolean
+  /** Kinds that could not be read and are not checked. */
+  readonly unread?: readonly string[]
   /** The objects of the cluster to which the files are applied. */
   readonly stored?: readonly KubeObject[]
 }
@@ -38,6 +40,7 @@ export function adviceOn(config: Config, objects: readonly KubeObject[], options
   const withoutNamespace = ofKind('Service').filter(({ metadata }) => metadata.namespace === undefined)
   const unknowns = {
     needsKustomize: options.needsKustomize,
+    lacksKinds: options.unread?.some(kind => kind === 'BGPAdvertisement' || kind === 'BGPPeer'),
     withoutNamespace: new Set(withoutNamespace.map(object => objectKey(locate(object, options.namespace).metadata))),
   }
   return [

@@ -25,15 +25,18 @@ import { lintCluster, namespaceAssumptions, withAssumedFields } from '../explain
 import {
   type FileObject,
   HELM_VALUES,
+  isEncrypted,
   isServicePatch,
   type Part,
   type Place,
   serviceRefusals,
   usable,
   withoutRepeats,
+  withPlaceholderKeys,
 } from '../files/index.ts'
 import { type ClusterObjects, clusterOf, nodeAssumptions, parseSnapshot } from '../source/index.ts'
 import { type AdviceOptions, adviceOn, frrNotes } from './advice.ts'
+import { encryptionOf, hasHiddenValues, withoutEncrypted } from './encrypted.ts'
 import { isForOperator, operatorFindings } from './operator.ts'
 
 /** An object of a file, or of a cluster. Only those of files have places. */
@@ -47,15 +50,13 @@ export interface Verdict {
   readonly valid: boolean
   /** In the order of files and lines. Problems without a place come last. */
   readonly problems: readonly PlacedProblem[]
-  /** Present when valid. */
+  /** Present when valid, unless a value other than a password is encrypted. */
   readonly config?: Config
   /** Parts that could not be checked, and assumptions about objects that are not given. */
   readonly notes: readonly string[]
 }
 
 export interface CheckOptions extends AdviceOptions, Pick<ParseOptions, 'strictNative'> {
-  /** Kinds that could not be read and are not checked. */
-  readonly unread?: readonly string[]
   /** Replaces the hint for two objects with one name. */
   readonly duplicateHint?: string
 }
@@ -73,6 +74,7 @@ export function checkCluster({ objects, unread }: ClusterObjects, options: Check
 /** A wrong path must not count as a valid configuration. @throws UnreadableFile */
 export function requireObjects(written: readonly FileObject[], notes: readonly string[]): void {
   if (written.some(({ object }) => isOurs(object) || isForOperator(object) || isOldConfigMap(object))) return
+  if (written.some(({ object }) => isEncrypted(object.kind))) return
   const values = written.filter(({ object }) => object.kind === HELM_VALUES)
   if (values.some(({ misread }) => misread.length > 0)) return
   const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
@@ -84,34 +86,51 @@ export function requireObjects(written: readonly FileObject[], notes: readonly s
 
 export function check(written: readonly Checked[], options: CheckOptions): Verdict {
   const { namespace, mode, unread = [] } = options
-  const given = withoutRepeats(written).map(item => withRefusals(item, options))
+  const given = withoutRepeats(written).map(item => withRefusals(withPlaceholderKeys(item), options))
   const relevant = given.filter(({ object }) => isRelevant(object)).map(item => located(item, namespace))
   const { inPlace, misplaced } = byNamespace(relevant, namespace)
   const { unique, duplicates } = withoutDuplicates(inPlace, options)
   const others = given.filter(({ object }) => isForOperator(object))
   const schema = [...inPlace, ...misplaced, ...others].flatMap(schemaProblems)
-  const wellFormed = given.filter(({ misread = [] }) => misread.length === 0).map(({ object }) => object)
+  const wellFormed = given.filter(item => !item.misread?.length && !hasHiddenValues(item)).map(({ object }) => object)
+  const encryption = encryptionOf(given.filter(item => item.encrypted !== undefined && mayBeUsed(item, inPlace)))
   const notes = [
     ...unread.map(kind => `${kind} objects could not be read, references to them are not checked`),
+    ...encryption.notes,
     ...frrNotes(wellFormed, mode),
     ...patchNotes(wellFormed),
   ]
   const cluster = { ...clusterOf(wellFormed, namespace), snapshot: configurationOf(unique, schema, options, notes) }
   const rules = { mode, strictNative: options.strictNative }
   const parsed = parseSnapshot(withAssumedFields(cluster).cluster.snapshot, rules)
-  notes.push(...nodeAssumptions(cluster.snapshot, rules), ...('config' in parsed ? namespaceAssumptions(cluster) : []))
+  const config = 'config' in parsed && !encryption.hidesSettings ? parsed.config : undefined
+  notes.push(...nodeAssumptions(cluster.snapshot, rules), ...(config ? namespaceAssumptions(cluster) : []))
   const found = 'config' in parsed ? parsed.warnings : parsed.problems
-  const advice = 'config' in parsed ? adviceOn(parsed.config, wellFormed, options) : []
-  const parsedProblems = withPlaces([...found, ...lintCluster(cluster), ...advice], unique, given)
-  const problems = [
+  // What seems to be missing may be behind an encrypted name or selector.
+  const certain = encryption.hidesReferences
+    ? found.filter(({ transient }) => !transient)
+    : [...found, ...lintCluster(cluster)]
+  const parsedProblems = withPlaces(
+    [...certain, ...(config ? adviceOn(config, wellFormed, options) : [])],
+    unique,
+    given,
+  )
+  const all = [
     ...given.flatMap(fieldProblems),
     ...misplaced.filter(({ object }) => isOurs(object)).map(item => namespaceProblem(item, namespace)),
     ...duplicates,
     ...schema.filter(finding => !parsedProblems.some(problem => repeats(problem, finding))),
     ...parsedProblems,
-  ].sort(byPlace)
+  ]
+  const problems = withoutEncrypted(all, given).sort(byPlace)
   const valid = problems.every(({ severity }) => severity !== 'error')
-  return { valid, problems, ...(valid && 'config' in parsed ? { config: parsed.config } : {}), notes }
+  return { valid, problems, ...(valid && config && { config }), notes }
+}
+
+/** Most encrypted objects of a repository are the Secrets of applications. */
+function mayBeUsed({ object }: Checked, configuration: readonly Checked[]): boolean {
+  const isStore = object.kind === 'Secret' || object.kind === 'ConfigMap'
+  return !isStore || !isOfAnApplication(object, configuration)
 }
 
 /** Only for objects of files: the API server has accepted the others. */
@@ -130,10 +149,10 @@ function isRelevant(object: KubeObject): boolean {
   return isOurs(object) || (OTHER_KINDS.has(object.kind ?? '') && (object.apiVersion ?? 'v1') === 'v1')
 }
 
-function located({ object, place }: Checked, namespace: string): Checked {
-  const { metadata, kind = '' } = object
-  if (metadata.namespace !== undefined || CLUSTER_SCOPED.has(kind)) return { object, place }
-  return { object: { ...object, metadata: { ...metadata, namespace } }, place }
+function located(item: Checked, namespace: string): Checked {
+  const { metadata, kind = '' } = item.object
+  if (metadata.namespace !== undefined || CLUSTER_SCOPED.has(kind)) return item
+  return { ...item, object: { ...item.object, metadata: { ...metadata, namespace } } }
 }
 
 function byNamespace(items: readonly Checked[], namespace: string) {
@@ -222,7 +241,9 @@ function configurationOf(
   notes: string[],
 ): ConfigSnapshot {
   const broken = new Set(schema.filter(({ severity }) => severity === 'error').map(keyOf))
-  const objects = items.map(({ object }) => {
+  // A peer's error about the encrypted type of its Secret would look like one about the peer.
+  const readable = items.filter(item => item.object.kind !== 'Secret' || !hasHiddenValues(item))
+  const objects = readable.map(({ object }) => {
     const old = object.kind === 'BGPPeer' && object.apiVersion === 'metallb.io/v1beta1'
     return old && !broken.has(keyOf(identity(object))) ? toV1Beta2(object as BGPPeerV1Beta1Resource) : object
   })

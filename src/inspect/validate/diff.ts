@@ -3,7 +3,7 @@
 import { stringify } from 'yaml'
 import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/kubernetes/object.ts'
-import { type FileObject, removedEntries, withoutNulls } from '../files/index.ts'
+import { type FileObject, ownPaths, removedEntries, withoutNulls } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
 import { immutableProblems, orderProblems } from './apply.ts'
 import { type CheckOptions, CLUSTER_SCOPED, check, checkCluster, type PlacedProblem, type Verdict } from './check.ts'
@@ -25,6 +25,8 @@ export interface Difference {
   /** The configuration would be valid, but the API server does not allow the change. */
   readonly refused: boolean
   readonly changes: readonly ObjectChange[]
+  /** Objects with encrypted values, as `KIND/NAMESPACE/NAME`. It is not known whether they change. */
+  readonly uncompared: readonly string[]
   /** Lines of a unified diff of the resolved configurations; empty if one of them is not valid. */
   readonly config: readonly string[]
 }
@@ -42,14 +44,15 @@ export function difference(live: ClusterObjects, files: readonly FileObject[], o
   const before = checkCluster(live, options)
   const all = [...files, ...rest.map(object => ({ object }))]
   const after = check(all, { ...options, unread: live.unread, stored: live.objects })
-  const changes = [...applied].flatMap(
-    ([key, { object }]) => changeOf(object, current.get(key), options.namespace) ?? [],
-  )
+  // A comparison would also print the decrypted value that the cluster has.
+  const uncompared = [...applied].flatMap(([key, { encrypted = [] }]) => (ownPaths(encrypted).length > 0 ? key : []))
+  const compared = [...applied].filter(([key]) => !uncompared.includes(key))
+  const changes = compared.flatMap(([key, { object }]) => changeOf(object, current.get(key), options.namespace) ?? [])
   changes.push(...removed.map(object => deletionOf(object, options.namespace)))
   const config =
     before.config && after.config ? lineDiff(yaml(configJson(before.config)), yaml(configJson(after.config))) : []
   const changed = new Set(changes.map(({ kind, namespace, name }) => `${kind}/${namespace}/${name}`))
-  const steps = [...applied]
+  const steps = compared
     .filter(([key, { object }]) => changed.has(key) || object.kind === 'Service')
     .map(([key, { object, place }]) => ({
       object: withoutNulls(storedVersion(object)),
@@ -58,13 +61,14 @@ export function difference(live: ClusterObjects, files: readonly FileObject[], o
     }))
   const refused = after.valid ? steps.flatMap(immutableProblems) : []
   const ours = steps.filter(({ object }) => isOurs(object))
-  const order = before.valid && after.valid ? orderProblems(kept, ours, options) : []
-  return { before, after: withProblems(after, [...refused, ...order]), refused: refused.length > 0, changes, config }
+  const order = before.valid && after.valid && uncompared.length === 0 ? orderProblems(kept, ours, options) : []
+  const verdict = withProblems(after, [...refused, ...order])
+  return { before, after: verdict, refused: refused.length > 0, changes, uncompared, config }
 }
 
 function withProblems({ config, ...verdict }: Verdict, more: readonly PlacedProblem[]): Verdict {
   const valid = verdict.valid && more.every(({ severity }) => severity !== 'error')
-  return { ...verdict, valid, problems: [...verdict.problems, ...more], ...(valid && { config }) }
+  return { ...verdict, valid, problems: [...verdict.problems, ...more], ...(valid && config && { config }) }
 }
 
 function storedVersion(object: KubeObject): KubeObject {
@@ -96,9 +100,9 @@ type Fields = Record<string, unknown>
 
 const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** The object in its stored version, without fields that the server writes and without empty fields. */
+/** The object in its stored version, without fields that the server or SOPS writes, and without empty fields. */
 function normalized(object: KubeObject, namespace: string, onto?: ObjectMeta): Fields {
-  const { status: _, metadata, ...rest } = storedVersion(object) as KubeObject & { status?: unknown }
+  const { status: _, sops: ___, metadata, ...rest } = storedVersion(object) as KubeObject & Fields
   const { [APPLIED]: __, ...annotations } = { ...onto?.annotations, ...metadata.annotations }
   const labels = { ...onto?.labels, ...metadata.labels }
   const kept = { name: metadata.name, namespace: metadata.namespace ?? namespace, labels, annotations }

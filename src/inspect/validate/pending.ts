@@ -11,6 +11,8 @@ import type { Cluster } from '../source/index.ts'
 export interface Unknowns {
   /** A kustomization may change namespaces and sharing keys, or put the Services into different clusters. */
   readonly needsKustomize?: boolean
+  /** The advertisements or the peers of the cluster could not be read. */
+  readonly lacksKinds?: boolean
   /** The keys of Services whose files name no namespace. Helm or Argo CD may give them any. */
   readonly withoutNamespace?: ReadonlySet<string>
 }

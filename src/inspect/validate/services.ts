@@ -8,8 +8,10 @@ import { selects } from '../../core/kubernetes/labels.ts'
 import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reasons/reason.ts'
 import { withAssumedFields } from '../explain/index.ts'
+import { isServicePatch } from '../files/index.ts'
 import { predict } from '../plan/index.ts'
 import type { Cluster } from '../source/index.ts'
+import { announcementFindings } from './announcements.ts'
 import { pendingFindings, type Unknowns } from './pending.ts'
 
 /** Services of another class than `lbClass` are for another load balancer. */
@@ -22,14 +24,17 @@ export function serviceProblems(
 ): Problem[] {
   const { services: assumed } = withAssumedFields(cluster).cluster
   const { services, outcomes } = predict(config.pools, used, assumed.map(parseService), lbClass)
+  const isComplete = !unknowns.needsKustomize && !unknowns.lacksKinds
+  const announced = announcementFindings(cluster, config, services, { lbClass, isComplete })
   return services.flatMap((service, index) => {
     const { namespace, name } = service
     const reasons = outcomes.get(service.key)?.reasons ?? []
     const written = cluster.services[index]!
-    const isPending =
-      service.type === 'LoadBalancer' && service.ingress.length === 0 && !hasOtherAddress(written, config)
+    const isServedElsewhere = hasOtherAddress(written, config)
+    const isPending = service.type === 'LoadBalancer' && service.ingress.length === 0 && !isServedElsewhere
     const findings = [
       ...(isPending ? pendingFindings(written, reasons, cluster, unknowns) : []),
+      ...(isServedElsewhere || isServicePatch(written) ? [] : (announced.get(service.key) ?? [])),
       ...unmetAnnotations(reasons),
       ...externalIPsInPools(assumed[index]!, config),
       ...(handlesClass(service, lbClass) ? aggregates(service, config) : []),

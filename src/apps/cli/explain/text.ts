@@ -44,6 +44,10 @@ function othersText(namesakes: readonly string[]): string {
   return namesakes.length === 0 ? '' : `, but ${namesakes.join(', ')}`
 }
 
+function warningLines(warnings: readonly Reason[] = []): string[] {
+  return warnings.map(reason => `  warning: ${formatReason(reason)}`)
+}
+
 function reportText({ reported, isReportUnread }: Explained): string {
   if (isReportUnread) return 'not known'
   if (reported.length === 0) return 'no node reports it'
@@ -65,10 +69,11 @@ function explainedText(explained: Explained, forecast: Forecast | undefined): st
   const { service, allocation, controller, layer2, bgp, views, stale, assumptions } = explained
   const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
   lines.push(...allocation.reasons.map(reason => `  ${formatReason(reason)}`))
-  lines.push(...(allocation.warnings ?? []).map(reason => `  warning: ${formatReason(reason)}`))
+  lines.push(...warningLines(allocation.warnings))
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
+  lines.push(...warningLines(explained.layer2Warnings))
   lines.push(`  ServiceL2Status: ${reportText(explained)}`, ...stateLines(views))
   if (bgp.configured) {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)

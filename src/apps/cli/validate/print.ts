@@ -2,13 +2,14 @@
 
 import { style } from '../../../adapters/system/terminal.ts'
 import { type Config, formatProblem } from '../../../core/config/index.ts'
+import { shortList } from '../../../core/text/words.ts'
 import { configJson, type Difference, type PlacedProblem, type Verdict } from '../../../inspect/validate/index.ts'
 
 export function verdictText({ valid, problems, config, notes }: Verdict): string {
   const errors = problems.filter(({ severity }) => severity === 'error').length
   const counts = `${plural(errors, 'error')}, ${plural(problems.length - errors, 'warning')}`
   const summary = valid
-    ? `${style('valid', 'green')}: ${contents(config)}, ${counts}`
+    ? `${style('valid', 'green')}: ${config ? `${contents(config)}, ` : ''}${counts}`
     : `${style('invalid', 'red')}: ${counts}`
   return [...problems.map(problemText), ...notes.map(note => `note: ${note}\n`), `${summary}\n`].join('')
 }
@@ -17,8 +18,7 @@ function plural(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
-function contents(config: Config | undefined): string {
-  const { pools = [], l2Advertisements = [], bgp } = config ?? {}
+function contents({ pools, l2Advertisements, bgp }: Config): string {
   const advertisements = l2Advertisements.length + (bgp?.advertisements.length ?? 0)
   const parts = [
     plural(pools.length, 'pool'),
@@ -70,12 +70,13 @@ export function verdictJson({ valid, problems, config, notes }: Verdict) {
   }
 }
 
-export function differenceText({ before, after, refused, changes, config }: Difference): string {
+export function differenceText({ before, after, refused, changes, uncompared, config }: Difference): string {
   const lines = changes.flatMap(({ action, kind, namespace, name, diff }) => [
     style(`${action} ${kind} ${namespace}/${name}`, 'bold'),
     ...diff.map(colored),
   ])
-  if (changes.length === 0) lines.push('applying the files changes nothing')
+  if (uncompared.length > 0) lines.push(`not compared, because values are encrypted: ${shortList(uncompared)}`)
+  else if (changes.length === 0) lines.push('applying the files changes nothing')
   if (config.length > 0) lines.push(style('resolved configuration', 'bold'), ...config.map(colored))
   if (refused) lines.push(style('the API server refuses the change', 'red'))
   else if (!before.valid)

@@ -36,6 +36,7 @@ const ADVERTISE: Advice = [
 
 const ADVICE: Readonly<Record<string, Advice>> = {
   addressOfNode: EXPLAIN,
+  addressesShareNode: EXPLAIN,
   aggregateLeavesPool: EXPLAIN,
   aggregateWithLocalPolicy: ['advertisement', 'add a BGPAdvertisement without aggregation'],
   announceFailed: INTERFACES,
@@ -92,6 +93,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   ownNodeCannotAnnounce: ['node', OWN_NODE_FIX],
   owner: EXPLAIN,
   ownerMayBePausing: EXPLAIN,
+  preferredNodeMissing: EXPLAIN,
   serviceDeleted: EXPLAIN,
   sharedIPWithServiceSelector: [
     'advertisement',
