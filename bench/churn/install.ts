@@ -31,7 +31,7 @@ export async function install(cluster: Cluster): Promise<void> {
     await kube.create(nodes, nodeOf(node))
     await cluster.createSpeakerPod(node)
   }
-  await createPod(kube, controllerObject(), 'controller', CONTROL_ADDRESS)
+  await createPod(kube, controllerObject(['--webhook-mode=disabled']), 'controller', CONTROL_ADDRESS)
   const configure = () => applier.apply(configuration(options.bgp ? plan.router.address : undefined)).then(() => true)
   await waitFor(() => configure().catch(() => false), 'the CRDs to be established')
 }

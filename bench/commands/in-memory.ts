@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { KubeObject } from '../../src/core/kubernetes/object.ts'
 import { locate } from '../../src/inspect/source/index.ts'
+import { WEBHOOKS } from '../../src/testing/inspect/fake-live-cluster.ts'
 import {
   advertisement,
   announcement,
@@ -47,6 +48,7 @@ function sliceOf(index: number, pods: number): KubeObject {
 
 function installation(podsOfEach: number, controllerFlags: string[] = []): KubeObject[] {
   return [
+    WEBHOOKS,
     pod('controller', 'controller', undefined, { containers: [{ args: controllerFlags }] }),
     ...nodes.flatMap(name => [node(name), speakerPod(name)]),
     pool('all', [`${addressOf(0)}-${addressOf(count - 1)}`]),

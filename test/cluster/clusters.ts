@@ -114,7 +114,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['helm-versions', 'helm-guards', 'helm-deletions', 'full-node'],
   },
   { name: 'upstream', nodes: 3, proxy: 'nftables', images: 'upstream', scenarios: ['upstream-programs'] },
-  { name: 'access', nodes: 2, proxy: 'nftables', scenarios: ['permissions'] },
+  { name: 'access', nodes: 2, proxy: 'nftables', scenarios: ['permissions', 'missing-parts'] },
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'] },
   { name: 'test-command', nodes: 3, proxy: 'nftables', scenarios: ['test-command'] },
   { name: 'forecast', nodes: 3, proxy: 'nftables', scenarios: ['forecast'] },

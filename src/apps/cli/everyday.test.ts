@@ -7,6 +7,7 @@ import { type TestContext, test } from 'node:test'
 import { parse } from 'yaml'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { locate } from '../../inspect/source/index.ts'
+import { WEBHOOKS } from '../../testing/inspect/fake-live-cluster.ts'
 import {
   advertisement,
   announcement,
@@ -50,6 +51,7 @@ const WEB_POD = object(
   { spec: { nodeName: 'n1', tolerations: [{ key: 'node.kubernetes.io/unreachable', tolerationSeconds: 300 }] } },
 )
 const WORKING = [
+  WEBHOOKS,
   daemon('controller', 'n1'),
   ...['n1', 'n2'].map(name => daemon('speaker', name)),
   node('n1'),
@@ -236,10 +238,16 @@ for (const refusals of [{}, { 'GET servicebgpstatuses': FORBIDDEN }] as Record<s
     const { run, directory } = await clusterWith(t, [...WORKING, OLD, service('idle', '192.0.2.9')], refusals)
     const file = join(directory, 'bundle.tgz')
     await run(`bundle --output ${file}`)
-    // Neither can query a speaker, each for its own reason. A bundle has no Pods of applications for the forecast.
+    // Neither can query a speaker or check the Roles, each for its own reason. A bundle has no Pods of applications
+    // for the forecast.
     const answer = async (line: string) => {
       const result = await run(line)
-      return { ...result, out: result.out.replace(/(could be queried).*\n.*/, '$1').replace(/If a node dies.*/, '') }
+      return {
+        ...result,
+        out: result.out
+          .replace(/(could be queried|installation is complete).*\n.*/g, '$1')
+          .replace(/If a node dies.*/, ''),
+      }
     }
     for (const line of ['status', 'get addresses', 'get nodes', 'explain 192.0.2.11'])
       assert.deepEqual(await answer(`${line} -f ${file}`), await answer(line))

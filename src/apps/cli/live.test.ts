@@ -14,7 +14,16 @@ import type { Model, ServicePath } from '../../inspect/console/index.ts'
 import type { Diagnosis } from '../../inspect/diagnose/index.ts'
 import { locate } from '../../inspect/source/index.ts'
 import { programFile } from '../../lab/programs.ts'
-import { advertisement, node, object, pool, service, slice } from '../../testing/kubernetes/cluster-objects.ts'
+import { WEBHOOKS } from '../../testing/inspect/fake-live-cluster.ts'
+import {
+  advertisement,
+  node,
+  object,
+  pool,
+  service,
+  slice,
+  withMetadata,
+} from '../../testing/kubernetes/cluster-objects.ts'
 import { serveObjects } from '../../testing/kubernetes/static-api.ts'
 import { wrongClockEnv } from '../../testing/system/wrong-clock.ts'
 import type { ServiceJson } from './plan.ts'
@@ -28,7 +37,7 @@ function daemon(component: string, args: string[] = [], namespace = NAMESPACE): 
   return object('v1', 'Pod', metadata, { spec, status: { phase: 'Running' } })
 }
 
-const CONFIGURED = [pool('lan', ['192.0.2.0/24']), advertisement, slice('web', 'n1'), daemon('controller')]
+const CONFIGURED = [WEBHOOKS, pool('lan', ['192.0.2.0/24']), advertisement, slice('web', 'n1'), daemon('controller')]
 const WORKING = [...CONFIGURED, node('n1'), daemon('speaker'), service('web', '192.0.2.10')]
 
 async function clusterWith(t: TestContext, objects: KubeObject[], refusals?: Parameters<typeof serveObjects>[1]) {
@@ -167,4 +176,16 @@ test('status finds an expired Lease on a machine whose clock is a day behind', a
   const env = { ...process.env, ...wrongClockEnv(-86_400_000) }
   const { stdout } = spawn(process.execPath, [MAIN, 'status', '--kubeconfig', join(directory, 'kubeconfig')], { env })
   assert.match(await text(stdout), /no leader/)
+})
+
+test('validate, plan and explain warn about Services of the cluster that do not get what they ask for', async t => {
+  const web = withMetadata(service('web', '192.0.2.10'), { annotations: { 'metallb.io/preferred-node': 'n-1' } })
+  const { directory, start } = await clusterWith(t, [...CONFIGURED, node('n1'), daemon('speaker'), web])
+  const output = (...args: string[]) => text(start(...args).stdout)
+  for (const command of ['validate --live', 'plan --live', 'explain service default/web'])
+    assert.match(await output(...command.split(' ')), /there is no node "n-1"/, command)
+  const change = join(directory, 'change.json')
+  writeFileSync(change, JSON.stringify({ ...advertisement, spec: { serviceSelectors: [{ matchLabels: { a: 'b' } }] } }))
+  assert.match(await output('validate', '--diff', '-f', change), /default\/web .*no node would announce 192\.0\.2\.10/)
+  assert.match(await output('plan', '--live', '--with', change), /^Compared: the cluster before and after .*json\n/)
 })

@@ -1,5 +1,6 @@
 export { adviceAgainst, adviceOnUnsentFamily, CLASS_ADVICE, culpritOf } from './causes/advice.ts'
-export { whyExcluded } from './causes/placement.ts'
+export { expectedOn, whyExcluded } from './causes/placement.ts'
+export { controllersNotDeleted } from './causes/pod-trouble.ts'
 export { CONFIGURATION_KINDS } from './causes/processes.ts'
 export { missedNodes } from './causes/selectors.ts'
 export { routerName, specOf } from './causes/sessions.ts'
@@ -19,7 +20,7 @@ export {
   diagnoseService,
 } from './diagnose.ts'
 export type { Evidence } from './evidence.ts'
-export type { ConfigSubject, NodeSubject, ServiceFacts } from './facts.ts'
+export { type ConfigSubject, type NodeSubject, namespaceOf, type ServiceFacts } from './facts.ts'
 export { PHASES, type Phase, type Status, sentenceOf, worstOf } from './finding.ts'
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'

@@ -1,6 +1,7 @@
 /** A snapshot with a typed list for each kind: what decisions are made from. */
 import {
   type ConfigSnapshot,
+  type DeploymentResource,
   DHCP_INTERFACE_ANNOTATION,
   hostAddressesOf,
   type LeaseResource,
@@ -34,12 +35,36 @@ export interface Health {
   readonly leftoverWebhooks?: readonly string[]
 }
 
+/** The parts of an installation whose loss no Pod shows at once. A field is absent if it could not be read. */
+export interface InstalledParts {
+  readonly hasWebhookConfiguration?: boolean
+  /** Those of the node agent. */
+  readonly agentDaemonSets?: readonly DeploymentResource[]
+  /** The ServiceAccounts that Pods of MetalLB have, and that do not exist. */
+  readonly missingAccounts?: readonly string[]
+  readonly lackingRoles?: readonly LackingRole[]
+}
+
+export interface LackingRole {
+  readonly kind: 'Role' | 'ClusterRole'
+  /** Only the telling part of the name, unless the fault is `no role`. */
+  readonly name: string
+  /** The name of the ServiceAccount. */
+  readonly account: string
+  /** Such as `list services`. */
+  readonly denied: string
+  /** Absent if roles and bindings do not show it, or the user may not read them. */
+  readonly fault?: 'no binding' | 'no role'
+}
+
 /** These lists are empty if they are not known. */
 type Always = Required<Pick<Lists, 'services' | 'endpointSlices' | 'l2Statuses'>>
 
 export interface Cluster extends Omit<Lists, keyof ConfigSnapshot | keyof Always>, Always, Health {
   /** The lists that the configuration is parsed from. */
   readonly snapshot: ConfigSnapshot
+  /** Only for the status of a running cluster. */
+  readonly parts?: InstalledParts
   /** Pods that the Service in question selects. Absent if unknown, or if it has no selector. */
   readonly backends?: readonly PodResource[]
   /** Kinds that the user may not list, by their plural names. */

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { CERTIFICATE_ANNOTATION, pods } from '../../api/index.ts'
+import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { sleep } from '../../ports/index.ts'
-import { FakeLiveCluster } from '../../testing/inspect/fake-live-cluster.ts'
+import { FakeLiveCluster, WEBHOOKS } from '../../testing/inspect/fake-live-cluster.ts'
 import { object, pod, speakerPod, withMetadata } from '../../testing/kubernetes/cluster-objects.ts'
 import { readHealth, type WebhookTest } from './index.ts'
 
@@ -47,6 +48,7 @@ test("a former release's webhook is left over only beside ours", async () => {
     return object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', { name }, { webhooks })
   }
   const live = new FakeLiveCluster()
+  live.remove(WEBHOOKS)
   live.apiAnswer = () => ({ status: 500, text: BROKEN })
   for (const one of [webhook('old'), webhook('other', 'other'), webhook('policy', undefined, '/validate')])
     live.put(one)
@@ -66,9 +68,12 @@ interface Lease {
   readonly spec?: object
   readonly webhook?: WebhookTest
   readonly isWebhookBroken?: true
+  readonly pods?: readonly KubeObject[]
   /** What happens between the first and the second read. */
   readonly meanwhile?: (live: FakeLiveCluster) => void
 }
+
+const CONTROLLER = pod('controller', 'controller-0')
 
 const LEASES: [name: string, Lease, found?: string][] = [
   ['is valid', { ageSeconds: 14 }],
@@ -82,7 +87,18 @@ const LEASES: [name: string, Lease, found?: string][] = [
     { ageSeconds: 20, isWebhookBroken: true, webhook: 'never' },
     'lateLease',
   ],
-  ['was released', { ageSeconds: 20, spec: { holderIdentity: undefined } }, 'abandonedLease'],
+  ['has just expired, and no controller is left', { ageSeconds: 20, pods: [] }, 'abandonedLease'],
+  [
+    'has just expired, and the controller is being deleted',
+    { ageSeconds: 20, pods: [withMetadata(CONTROLLER, { deletionTimestamp: '2026-01-01T00:00:00Z' })] },
+    'abandonedLease',
+  ],
+  [
+    'has just expired, and the controller does not start',
+    { ageSeconds: 20, pods: [pod('controller', 'controller-1', { phase: 'Pending' })] },
+    'abandonedLease',
+  ],
+  ['was released', { ageSeconds: 20, spec: { holderIdentity: undefined }, pods: [] }, 'abandonedLease'],
   ['was never renewed', { ageSeconds: 0, spec: { renewTime: undefined } }, 'abandonedLease'],
   [
     'is renewed, by a clock that is behind ours',
@@ -90,9 +106,10 @@ const LEASES: [name: string, Lease, found?: string][] = [
   ],
   ['is deleted meanwhile', { ageSeconds: 3600, meanwhile: live => live.remove(leaseOf(live, 0)) }],
 ]
-for (const [name, { ageSeconds, spec, webhook = 'if late', isWebhookBroken, meanwhile }, found] of LEASES)
+for (const [name, { ageSeconds, spec, webhook = 'if late', isWebhookBroken, meanwhile, pods }, found] of LEASES)
   test(`a Lease that ${name} is ${found ?? 'no trouble'}`, async () => {
-    const live = new FakeLiveCluster()
+    const live = new FakeLiveCluster(pods ?? [CONTROLLER])
+    live.refuse('FORBIDDEN', 'subjectaccessreviews')
     live.put(leaseOf(live, ageSeconds, spec))
     if (isWebhookBroken) live.apiAnswer = () => ({ status: 500, text: BROKEN })
     const reading = readHealth(live, webhook)

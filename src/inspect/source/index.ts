@@ -8,6 +8,7 @@ export {
   type Health,
   interfaceAddresses,
   isConfiguration,
+  type LackingRole,
   listCluster,
   objectsOf,
   partlyReadText,
@@ -19,12 +20,13 @@ export { allLeases, leaseGrants, leasesOf } from './dhcp.ts'
 export { factOf, ifReadable, tried } from './fact.ts'
 export { readHealth, type WebhookTest } from './health.ts'
 export { installationIn } from './installation.ts'
-export { type KindName, kindsFor, listKind, type Reader, type Scope, typeOfKind } from './kinds.ts'
+export { ALL_TYPES, type KindName, kindsFor, listKind, type Reader, type Scope, typeOfKind } from './kinds.ts'
 export { CONTROLLER_LEASE } from './lease.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
 export { nodeAssumptions, parsedConfig, parseSnapshot } from './parsed.ts'
-export { isPodAllowed } from './permission.ts'
+export { readParts } from './parts.ts'
+export { accountOf, isPodAllowed } from './permission.ts'
 export {
   bgpModeOf,
   type Component,

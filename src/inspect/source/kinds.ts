@@ -59,15 +59,19 @@ function builtIn<T extends KubeObject>(group: string, kind: string, namespaced: 
   return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced }
 }
 
-/** With the kinds that are in no snapshot: `diagnose` reads them only to say why something is broken. */
+/** With the kinds that are in no snapshot: they are read only to say what is missing or broken. */
 const ALL_ROWS = {
   ...ROWS,
   statefulSets: { type: api.statefulSets },
   networkPolicies: { type: api.networkPolicies },
   serviceAccounts: { type: builtIn('', 'ServiceAccount', true) },
+  roles: { type: builtIn('rbac.authorization.k8s.io', 'Role', true) },
+  clusterRoles: { type: builtIn('rbac.authorization.k8s.io', 'ClusterRole', false) },
   roleBindings: { type: builtIn<Binding>('rbac.authorization.k8s.io', 'RoleBinding', true) },
   clusterRoleBindings: { type: builtIn<Binding>('rbac.authorization.k8s.io', 'ClusterRoleBinding', false) },
 } as const
+
+export const ALL_TYPES: readonly ResourceType[] = Object.values(ALL_ROWS).map(({ type }) => type)
 
 type AnyKind = keyof typeof ALL_ROWS
 type ObjectOf<K extends AnyKind> = NonNullable<(typeof ALL_ROWS)[K]['type']['reads']>
@@ -118,5 +122,5 @@ export function kindsFor(reader: Reader, { namespace, own, without = [] }: Scope
 }
 
 export function isClusterScoped(kind: string | undefined): boolean {
-  return Object.values<Row>(ROWS).some(({ type }) => type.kind === kind && !type.namespaced)
+  return ALL_TYPES.some(type => type.kind === kind && !type.namespaced)
 }

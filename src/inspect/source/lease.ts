@@ -1,4 +1,4 @@
-import { configurationStates, type LeaseResource, leases, pods } from '../../api/index.ts'
+import { configurationStates, type LeaseResource, leases, type PodResource, pods } from '../../api/index.ts'
 import { type Clock, sleep } from '../../ports/index.ts'
 import type { Health } from './cluster.ts'
 import { ifReadable, tried } from './fact.ts'
@@ -35,18 +35,30 @@ export async function leaseTroubleIn(
     if ((await webhookTrouble) === undefined || clock.monotonic() - start < RENEWAL_MS) return {}
     return (await read())?.spec?.renewTime === before.spec?.renewTime ? { abandonedLease: before } : {}
   }
-  const [answers] = await Promise.all([isAlive(), sleep(clock, RENEWAL_MS)])
+  const [isAnswered] = await Promise.all([isAlive(), sleep(clock, RENEWAL_MS)])
   const after = await read()
   if (after === undefined || after.spec?.renewTime !== before.spec?.renewTime) return {}
-  if (answers && (await isLeftOver(after, live))) return { leftoverLease: after }
+  const all = await tried(kube.list(pods, { namespace }))
+  const controllers = podsOf('controller', all).filter(mayBeWorking)
+  // Without a webhook configuration, as after an uninstallation, the dry run passes although no controller runs.
+  const answers = isAnswered && (all === undefined || controllers.length > 0)
+  if (answers && (await isLeftOver(after, controllers, live))) return { leftoverLease: after }
   const isHeld = (after.spec?.holderIdentity ?? '') !== ''
   return answers && isHeld && expiredFor(after, clock) < LATE_MS ? { lateLease: after } : { abandonedLease: after }
 }
 
+function mayBeWorking({ metadata, status: { phase = 'Running', conditions = [] } = {} }: PodResource): boolean {
+  const isUnready = conditions.some(({ type, status }) => type === 'Ready' && status !== 'True')
+  return metadata.deletionTimestamp === undefined && phase === 'Running' && !isUnready
+}
+
 /** Upstream's controller works without a Lease, and so does ours with upstream's Roles. */
-async function isLeftOver({ spec }: LeaseResource, live: Reading): Promise<boolean> {
+async function isLeftOver(
+  { spec }: LeaseResource,
+  controllers: readonly PodResource[],
+  live: Reading,
+): Promise<boolean> {
   const { kube, namespace } = live
-  const controllers = podsOf('controller', await tried(kube.list(pods, { namespace })))
   if (controllers[0] === undefined) return false
   const renewal = { verb: 'update', group: leases.group, resource: leases.plural, namespace, name: CONTROLLER_LEASE }
   const mayRenew = await isPodAllowed(live, controllers[0], renewal)

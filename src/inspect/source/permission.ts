@@ -20,13 +20,17 @@ const REVIEWS: ResourceType<Review> = {
 
 type ResourceAttributes = Partial<Record<'verb' | 'group' | 'resource' | 'subresource' | 'namespace' | 'name', string>>
 
+export function accountOf({ spec }: PodResource): string {
+  return spec?.serviceAccountName ?? 'default'
+}
+
 /** Undefined if the user may not ask. */
 export async function isPodAllowed(
   { kube, namespace }: { readonly kube: Pick<KubeApi, 'create'>; readonly namespace: string },
-  { spec }: PodResource,
+  pod: PodResource,
   resourceAttributes: ResourceAttributes,
 ): Promise<boolean | undefined> {
-  const user = `system:serviceaccount:${namespace}:${spec?.serviceAccountName ?? 'default'}`
+  const user = `system:serviceaccount:${namespace}:${accountOf(pod)}`
   const groups = ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${namespace}`]
   const review = { metadata: { name: '' }, spec: { user, groups, resourceAttributes } }
   return (await tried(kube.create(REVIEWS, review)))?.status?.allowed

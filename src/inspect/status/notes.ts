@@ -6,7 +6,9 @@ import { shortList } from '../../core/text/words.ts'
 import { nodeAgentsOf } from '../explain/index.ts'
 import { NOT_QUERIED } from '../source/index.ts'
 import { isControllerOnly } from './controller-only.ts'
+import { commonNodeOfControllers, readyControllers } from './controllers.ts'
 import { blockedChecks } from './firewall.ts'
+import { uncheckedParts } from './missing-parts.ts'
 import type { Observed } from './observed.ts'
 import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
 import { PERMISSIONS_HINT } from './unread.ts'
@@ -19,9 +21,13 @@ export interface Note {
   readonly services: readonly string[]
 }
 
+const WITHOUT_FILES = 'run it without -f'
+
 export function notesOf(observed: Observed, services: readonly ServiceRow[]): Note[] {
   return [
     ...aboutLease(observed),
+    ...aboutControllerNode(observed),
+    ...aboutUncheckedParts(observed),
     ...aboutOtherAnnouncer(observed),
     ...aboutSpeakers(observed),
     ...aboutFirewall(observed),
@@ -37,6 +43,28 @@ function aboutLease({ cluster: { leftoverLease } }: Observed): Note[] {
   const { namespace, name } = leftoverLease.metadata
   const summary = `Lease ${name} is left over: the controller works without leader election, so run only one replica`
   return [{ code: 'leftoverLease', summary, fix: `kubectl -n ${namespace} delete lease ${name}`, services: [] }]
+}
+
+/** In a cluster of one node there is no other place, and the controllers' line says enough. */
+function aboutControllerNode({ cluster }: Observed): Note[] {
+  const node = commonNodeOfControllers(cluster)
+  if (node === undefined || cluster.snapshot.nodes?.length === 1) return []
+  const { metadata } = readyControllers(cluster)[0]!
+  return [
+    {
+      code: 'controllersOnOneNode',
+      summary: `all ready controllers run on ${node}: if it dies, none works until Kubernetes has replaced them`,
+      fix: `if another node can run one, move it there: kubectl -n ${metadata.namespace} delete pod ${metadata.name}`,
+      services: [],
+    },
+  ]
+}
+
+function aboutUncheckedParts({ cluster, isFromFiles }: Observed): Note[] {
+  const unchecked = uncheckedParts(cluster)
+  if (unchecked.length === 0) return []
+  const summary = `not known: whether the installation is complete, as ${unchecked.join(', ')} could not be checked`
+  return [{ code: 'partsUnknown', summary, fix: isFromFiles ? WITHOUT_FILES : PERMISSIONS_HINT, services: [] }]
 }
 
 function aboutOtherAnnouncer(observed: Observed): Note[] {
@@ -56,7 +84,7 @@ function aboutSpeakers({ answers: { views, silent } = NOT_QUERIED, isFromFiles }
     {
       code: 'speakersNotQueried',
       summary,
-      fix: isFromFiles ? 'run it without -f' : (silent[0]?.fix ?? PERMISSIONS_HINT),
+      fix: isFromFiles ? WITHOUT_FILES : (silent[0]?.fix ?? PERMISSIONS_HINT),
       services: [],
     },
   ]

@@ -1,7 +1,15 @@
 /** Reads from a running cluster what the status is made from. */
 import { evidenceAboutCluster } from '../diagnose/index.ts'
 import { membersOf } from '../explain/index.ts'
-import { type Answers, type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
+import {
+  type Answers,
+  type Cluster,
+  type KindName,
+  type LiveCluster,
+  podsOf,
+  readHealth,
+  readParts,
+} from '../source/index.ts'
 import { readLeaderLeaseMs, readSolePods } from './forecast/index.ts'
 import type { Observed, Selection } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
@@ -23,7 +31,7 @@ const NO_SERVICE = '-/-'
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
 export async function observe(live: LiveCluster, listing: Promise<Cluster>, selection?: Selection): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, answers, clues, scaling, solePods, leaderLeaseMs, frrConfigurations] = await Promise.all([
+  const [sessions, answers, clues, scaling, solePods, leaderLeaseMs, frrConfigurations, parts] = await Promise.all([
     querySessions(live, cluster),
     queryMembers(live, cluster),
     evidenceAboutCluster(live, cluster),
@@ -31,9 +39,10 @@ export async function observe(live: LiveCluster, listing: Promise<Cluster>, sele
     readSolePods(live, cluster, selection),
     readLeaderLeaseMs(live, cluster),
     readFrrConfigurations(live, cluster),
+    readParts(live, cluster.pods),
   ])
   return {
-    cluster: { ...cluster, ...health },
+    cluster: { ...cluster, ...health, parts },
     sessions,
     answers,
     clues,

@@ -17,6 +17,7 @@ import { isAboutAnnouncing, isControllerOnly } from './controller-only.ts'
 import { duplicateProblems } from './duplicate-peers.ts'
 import { firewallProblems } from './firewall.ts'
 import { memberProblems, ownerProblems } from './membership.ts'
+import { missingParts } from './missing-parts.ts'
 import { missingPoolProblems } from './missing-pools.ts'
 import { ndpProblems, outdatedProblems, proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
@@ -40,6 +41,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
   const byRouter = groupBy(rows.sessions, ({ router }) => router)
   const silent = silentSpeakerProblems(observed)
   const found = [
+    ...missingParts(observed.cluster),
     ...ofInstallation(observed, rows.services),
     ...memberProblems(observed),
     ...silent,

@@ -1,4 +1,5 @@
 /** Which options of `highAvailability` are on, by the flags of the Pods, and what keeps them from working. */
+import type { PodResource } from '../../api/index.ts'
 import { MIN_REPORTS } from '../../control/shared/dead-nodes/index.ts'
 import { groupBy } from '../../core/collections/sets.ts'
 import { shortList } from '../../core/text/words.ts'
@@ -62,7 +63,10 @@ function ofController({ cluster }: Observed, flag: string): State | undefined {
 
 function ofAgents(observed: Observed, name: string, portFlag: string): State | undefined {
   const { cluster } = observed
-  const enabled = podsOf('return-path', cluster.pods).filter(pod => Number(settingOf(pod, portFlag)) > 0)
+  const hasFlag = (pod: PodResource) => Number(settingOf(pod, portFlag)) > 0
+  const agents = podsOf('return-path', cluster.pods)
+  if (agents.length === 0 && podsOf('speaker', cluster.pods).some(hasFlag)) return impaired('no node agent runs')
+  const enabled = agents.filter(hasFlag)
   if (enabled.length === 0) return OFF
   const nodes = readyNodes(observed)
   if (nodes.length === 0) return speakerTrouble(observed)

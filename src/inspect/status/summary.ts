@@ -1,9 +1,10 @@
 /** Sums up in a few lines what MetalLB and Kubernetes report. */
 import { counted } from '../../core/text/words.ts'
-import { type Status, worstOf } from '../diagnose/index.ts'
-import { membersOf, whyIdle } from '../explain/index.ts'
+import { controllersNotDeleted, type Status, worstOf } from '../diagnose/index.ts'
+import { membersOf } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, podsOf, versionOf } from '../source/index.ts'
 import { isControllerOnly } from './controller-only.ts'
+import { commonNodeOfControllers, readyControllers } from './controllers.ts'
 import { deadNodeRoutes } from './forecast/index.ts'
 import { type Note, notesOf } from './notes.ts'
 import type { Observed, Rows } from './observed.ts'
@@ -108,10 +109,13 @@ function modeOf({ snapshot: { l2Advertisements, peers }, pods }: Cluster): strin
   return protocols.join(' and ') || 'no protocol configured'
 }
 
-function controllerText({ pods, abandonedLease }: Cluster): Facts {
-  const controllers = podsOf('controller', pods)
-  const ready = controllers.filter(pod => whyIdle(pod) === undefined)
-  return [`${ready.length}/${controllers.length} ready`, abandonedLease !== undefined && 'no leader']
+function controllerText(cluster: Cluster): Facts {
+  const node = commonNodeOfControllers(cluster)
+  return [
+    `${readyControllers(cluster).length}/${controllersNotDeleted(cluster).length} ready`,
+    node !== undefined && `on the same node (${node})`,
+    cluster.abandonedLease !== undefined && 'no leader',
+  ]
 }
 
 function speakersText(cluster: Cluster, { nodes }: Rows, problems: readonly ProblemRow[]): Facts {

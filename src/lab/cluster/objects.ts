@@ -39,8 +39,8 @@ export function returnPathObject({ name }: NodePlan, args: string[]): PodResourc
   return daemonPod(returnPathPod(name), 'return-path', { nodeName: name, hostNetwork: true }, args)
 }
 
-export function controllerObject(): PodResource {
-  return daemonPod(CONTROLLER_POD, 'controller', { nodeName: 'control', hostNetwork: true })
+export function controllerObject(args?: string[]): PodResource {
+  return daemonPod(CONTROLLER_POD, 'controller', { nodeName: 'control', hostNetwork: true }, args)
 }
 
 export function daemonStatus(component: string, address: string, ready: boolean): Pick<PodResource, 'status'> {

@@ -1,9 +1,9 @@
 /** A running cluster as `metallbctl` reaches it, in memory: the API server, and the servers of MetalLB's Pods. */
-import { statefulSets } from '../../api/index.ts'
+import { WEBHOOK_CONFIGURATION } from '../../api/index.ts'
 import type { KubeObject, ResourceType } from '../../core/kubernetes/object.ts'
 import {
+  ALL_TYPES,
   type ApiRequests,
-  kindsFor,
   type LiveCluster,
   locate,
   SpeakerClient,
@@ -13,9 +13,34 @@ import { KubeError, type KubeErrorCode, type MetricsServer } from '../../ports/i
 import { FakeKube } from '../kubernetes/fake-kube.ts'
 import { FakeClock } from '../system/fake-clock.ts'
 
+/** Every cluster begins with it, so that its installation is complete. */
+export const WEBHOOKS: KubeObject = {
+  apiVersion: 'admissionregistration.k8s.io/v1',
+  kind: 'ValidatingWebhookConfiguration',
+  metadata: { name: WEBHOOK_CONFIGURATION },
+}
+
+/** The `spec` of a SubjectAccessReview. */
+interface Review {
+  readonly user: string
+  readonly groups: string[]
+  readonly resourceAttributes: { readonly verb: string; readonly resource?: string }
+}
+
+class ReviewingKube extends FakeKube {
+  /** Answers SubjectAccessReviews. */
+  allows: (review: Review) => boolean = () => true
+
+  override async create<T extends KubeObject>(type: ResourceType<T>, object: T): Promise<T> {
+    const created = await super.create(type, object)
+    if (type.kind !== 'SubjectAccessReview') return created
+    return { ...created, status: { allowed: this.allows((object as T & { spec: Review }).spec) } }
+  }
+}
+
 export class FakeLiveCluster implements LiveCluster {
   readonly namespace = 'metallb-system'
-  readonly kube = new FakeKube()
+  readonly kube = new ReviewingKube()
   readonly clock = new FakeClock()
   /** Requests to Pods, as `POD PATH`, and other requests to the API server, as `METHOD PATH`. */
   readonly requests: string[] = []
@@ -64,7 +89,7 @@ export class FakeLiveCluster implements LiveCluster {
   }
 
   constructor(objects: readonly KubeObject[] = []) {
-    this.put(...objects)
+    this.put(WEBHOOKS, ...objects)
   }
 
   put(...objects: KubeObject[]): void {
@@ -83,6 +108,6 @@ export class FakeLiveCluster implements LiveCluster {
   }
 
   #typeOf({ kind }: KubeObject): ResourceType {
-    return [...kindsFor('bundle', this).map(({ type }) => type), statefulSets].find(type => type.kind === kind)!
+    return ALL_TYPES.find(type => type.kind === kind)!
   }
 }

@@ -63,6 +63,7 @@ test('the file for high availability turns on all protections', async () => {
   await statusWith(
     /keepConnections, noFailBack, avoidDeadNodes; impaired: fastEndpointRemoval, removeBackendEndpoints \(fewer/,
   )
+  await mustRunMetallbctl('status', '--wait')
 })
 
 test('the operator takes highAvailability, an exception to it, and pull secrets', async () => {
@@ -70,6 +71,7 @@ test('the operator takes highAvailability, an exception to it, and pull secrets'
   await apply(metallbResource({ highAvailability: true, noFailBack: false, imagePullSecrets: [{ name: 'login' }] }))
   await installedByOperator()
   await statusWith(/Protections +keepConnections, avoidDeadNodes; impaired: .*; off: noFailBack\n/)
+  await mustRunMetallbctl('status', '--wait')
   const secrets = '--output=jsonpath={.items[*].spec.template.spec.imagePullSecrets[*].name}'
   assert.equal(await kubectl('get', 'deployments,daemonsets', secrets), 'login login login')
 })

@@ -1,7 +1,5 @@
 /** What the roles for users of metallbctl allow, and what they do not. */
 import assert from 'node:assert/strict'
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { run } from '../../../src/lab/index.ts'
 import { eventually } from '../../framework/eventually.ts'
@@ -9,7 +7,7 @@ import {
   addressesOf,
   apply,
   configure,
-  dir,
+  kubeconfigFlag,
   kubectl,
   metallbctl,
   NAMESPACE,
@@ -39,15 +37,6 @@ async function createAccount(name: string, ...rule: string[]): Promise<void> {
   await kubectl('create', 'serviceaccount', name, '--namespace=default')
   await kubectl('create', 'clusterrole', name, ...rule)
   await kubectl('create', 'clusterrolebinding', name, `--clusterrole=${name}`, `--serviceaccount=default:${name}`)
-}
-
-/** The flag for a kubeconfig whose user is made from the administrator. */
-async function kubeconfigFlag(change: (admin: object) => object): Promise<string> {
-  const config = JSON.parse(await kubectl('config', 'view', '--raw', '--output=json'))
-  config.users[0].user = change(config.users[0].user)
-  const file = join(dir, 'user.kubeconfig')
-  writeFileSync(file, JSON.stringify(config), { mode: 0o600 })
-  return `--kubeconfig=${file}`
 }
 
 /** The HTTP status of each query to a speaker. */

@@ -54,16 +54,16 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     await waitFor(async () => /\] +3 +5 +0$/.test(await row()), 'the counters of the pool')
   })
 
-  test('the ClusterRole of the guide gives the same answers as an admin, and a note about the speakers', async () => {
+  test("the ClusterRole of the guide gives an admin's answers, and notes on what it may not read", async () => {
     await lab.apply(/```yaml\n(.*?)```/s.exec(readFileSync('docs/reference/metallbctl.md', 'utf8'))![1]!)
     const reader = await account('reader')
     assert.equal((await ctl('status', reader)).code, 2)
     await kubectl('create clusterrolebinding reader --clusterrole metallb-status --serviceaccount default:reader')
     const [limited, full] = [await ctl('status', reader), await ctl('status')]
     assert.equal(limited.code, 0)
-    const note = /- Not known: whether the memberlist keys.*\n {2}Next: .*\n\n/
-    assert.match(limited.stdout, note)
-    assert.equal(limited.stdout.replace(note, ''), full.stdout)
+    const notes = /- Not known: whether the (installation is complete|memberlist keys).*\n {2}Next: .*\n\n/g
+    assert.equal(limited.stdout.match(notes)?.length, 2)
+    assert.equal(limited.stdout.replace(notes, ''), full.stdout)
     for (const line of ['get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
       assert.deepEqual(await ctl(line, reader), await ctl(line))
   })

@@ -1,5 +1,7 @@
 /** The cluster of this test process, which run.ts starts on its client. */
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { type Access, Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
@@ -43,6 +45,15 @@ export async function shell(script: string, env: Readonly<Record<string, string>
 /** In MetalLB's namespace, unless the arguments name another. */
 export async function kubectl(...args: string[]): Promise<string> {
   return (await must(['kubectl', `--namespace=${NAMESPACE}`, ...args], { timeoutMs: SLOW_MS })).trim()
+}
+
+/** The flag for a kubeconfig whose user is made from the administrator. */
+export async function kubeconfigFlag(change: (admin: object) => object): Promise<string> {
+  const config = JSON.parse(await kubectl('config', 'view', '--raw', '--output=json'))
+  config.users[0].user = change(config.users[0].user)
+  const file = join(dir, 'user.kubeconfig')
+  writeFileSync(file, JSON.stringify(config), { mode: 0o600 })
+  return `--kubeconfig=${file}`
 }
 
 export function apply(yaml: string): Promise<string> {

@@ -10,6 +10,10 @@ export const OF_STATUS = {
     problem('apiServerLost', GUIDE.running, 'the API server is unreachable, and the last known state is shown'),
     problem('notPermitted', GUIDE.permissions, 'the user may not list a kind'),
     problem('podsUnknown', GUIDE.running, 'the Pods of MetalLB are not known'),
+    problem('webhookMissing', GUIDE.running, 'the controller serves webhooks, and no configuration calls them'),
+    problem('serviceAccountMissing', GUIDE.running, 'the ServiceAccount of a Pod of MetalLB does not exist'),
+    problem('roleMissing', GUIDE.running, 'a Pod of MetalLB is denied what one of its Roles should allow'),
+    problem('nodeAgentMissing', GUIDE.running, 'a node lacks the node agent that its speaker or a DaemonSet asks for'),
     problem('speakerLost', GUIDE.running, 'no other speaker hears one that Kubernetes still shows as ready'),
   ],
   allocation: [
