@@ -9,7 +9,7 @@ import { serveGenerated } from '../../test/framework/console/generated-console.t
 import { serveDemo } from '../../test/framework/lab/harness.ts'
 
 /** Sharp on a dense screen. */
-const SCREEN = { viewport: { width: 1440, height: 830 }, deviceScaleFactor: 1.5 }
+const SCREEN = { viewport: { width: 1440, height: 1000 }, deviceScaleFactor: 1.5 }
 
 const shoot = (page: Page, name: string) => page.screenshot({ path: `docs/images/${name}.png` })
 
@@ -37,6 +37,7 @@ async function shootFailover(): Promise<void> {
       const owner = page.locator('.machine', { hasText: 'the client sends to it' })
       await owner.getByRole('button', { name: 'Kill' }).click()
       await page.getByRole('button', { name: 'Go on' }).waitFor() // the drawing stands still
+      await page.locator('main [aria-busy=false]').waitFor() // the figures are final
       await shoot(page, 'failover')
     } finally {
       await close()

@@ -21,7 +21,7 @@ test('an outage is the longest time without an answer, from the last one before 
   assert.equal(
     textAfter(takeover, answersBetween(1400, 7050)),
     '0 requests failed, and the longest time without an answer was 420 ms. ' +
-      "The next node decided after 300 ms. The client's ARP table followed after 310 ms.",
+      'The next node decided after 300 ms. The ARP table followed after 310 ms.',
   )
 })
 

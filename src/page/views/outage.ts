@@ -63,7 +63,7 @@ export function outageText(outage: Outage): string {
   const sentences = [
     requestsText(outage),
     electedAt && `The next node decided after ${milliseconds(electedAt - faultAt)}.`,
-    arpAt && `The client's ARP table followed after ${milliseconds(arpAt - faultAt)}.`,
+    arpAt && `The ARP table followed after ${milliseconds(arpAt - faultAt)}.`,
   ]
   return sentences.filter(Boolean).join(' ')
 }
