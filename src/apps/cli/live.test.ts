@@ -1,14 +1,15 @@
 /** All commands, and the page, see the same cluster. */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { on, once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { Readable } from 'node:stream'
+import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { describe, type TestContext, test } from 'node:test'
+import { WebSocket } from 'ws'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Model, ServicePath } from '../../inspect/console/index.ts'
 import type { Diagnosis } from '../../inspect/diagnose/index.ts'
@@ -68,15 +69,13 @@ async function pageOf(ui: { readonly stdout: Readable }) {
   const { headers } = await fetch(address, { redirect: 'manual' })
   const cookie = headers.get('set-cookie')!.split(';')[0]!
   return async <T>(stream: string, event: string): Promise<T> => {
-    const { body } = await fetch(new URL(headers.get('location') + stream, address), { headers: { cookie } })
-    const input = Readable.fromWeb(body!)
-    let previous = ''
-    for await (const line of createInterface(input)) {
-      if (previous === `event: ${event}`) {
-        input.destroy()
-        return JSON.parse(line.replace('data: ', ''))
-      }
-      previous = line
+    const url = new URL(headers.get('location') + stream, address)
+    const socket = new WebSocket(url, { headers: { cookie }, origin: url.origin })
+    for await (const [data] of on(socket, 'message', { close: ['close'] })) {
+      const message = JSON.parse(String(data))
+      if (message.event !== event) continue
+      socket.terminate()
+      return message.value
     }
     throw new Error(`the stream ${stream} ended without the event ${event}`)
   }
