@@ -11,8 +11,9 @@ import { clusterStateOf } from '../explain/index.ts'
 import { hasAdvertisement, planAnnouncements, type ServiceAnnouncements } from '../plan/index.ts'
 import type { Cluster } from '../source/index.ts'
 
+const ZEROS = new Uint8Array(32)
 /** It does not matter here which node wins an election. */
-const ANY_HASH = () => new Uint8Array(32)
+const ANY_HASH = () => ZEROS
 /** One of each family. The addresses are those for documentation, and are never shown. */
 const ENDPOINTS: readonly Endpoint[] = [
   { addresses: ['192.0.2.1'], canServe: true },
