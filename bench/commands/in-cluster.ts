@@ -41,7 +41,7 @@ const READING: [command: string, ending?: Ending][] = [
   ['get addresses -o yaml'],
   ['get pools'],
   ['get nodes'],
-  ['get failover'],
+  ['get failover', { exitCode: 2 }], // without a controller manager, the length of its Lease is not known
   [`explain ${address}`],
   [`explain service ${service}`],
   [`diagnose service ${service} --passive`],
