@@ -112,7 +112,7 @@ const TABLE: readonly Row[] = [
   ['cluster/access', 'weekly', 1.2, 'cluster --cluster access'],
   ['cluster/rollout', 'weekly', 3.9, 'cluster --cluster rollout'],
   ['cluster/test-command', 'weekly', 5.2, 'cluster --cluster test-command'],
-  ['cluster/forecast', 'weekly', 9.8, 'cluster --cluster forecast'],
+  ['cluster/forecast', 'weekly', 12.6, 'cluster --cluster forecast'],
   ['cluster/test-frr-k8s', 'weekly', 2.5, 'cluster --cluster test-frr-k8s'],
   ['cluster/open', 'weekly', 3.6, 'cluster --cluster open'],
   ['cluster/returning', 'weekly', 1.6, 'cluster --cluster returning'],

@@ -389,6 +389,26 @@ const CASES: [what: string, setUp: SetUp, forecast: string, says: RegExp][] = [
   ],
   ['an unknown field and no standby', { spec: { future: 1 }, allowed: ['n2'] }, `n2 all ${ENDLESS}`, /announce it; -$/],
 
+  [
+    'a second Pod whose outage is not known',
+    { ...ONE_POD, agents: 'nothing' },
+    'n3 all until its Pod runs elsewhere, about 6 min',
+    /; -$/,
+  ],
+  ['a protection for which two nodes are too few', { ...IPVS, nodes: ['n2', 'n3'] }, 'n2 some about 50 s', /; set ext/],
+  ['BGP without memberlist', { ...BY_BFD, memberlist: false }, 'n2 some about 50 s', /; turn on memberlist and highAv/],
+  [
+    'two families with 256 other Pods',
+    { ...AGENTS, spec: { ipFamilies: ['IPv4', 'IPv6'] }, pods: ['n2', 'n2', ...Array(512).fill('n3')] },
+    'n2 all about 1 s',
+    /address moves/,
+  ],
+  [
+    'a node affinity that rules out the other nodes',
+    onePodWith(nodeTerm({ matchExpressions: [{ key: 'name', operator: 'In', values: ['n3'] }] })),
+    `n3 all ${ENDLESS}`,
+    /fits on no other node/,
+  ],
   ['no protection that helps', UNPROTECTED, 'n2 some about 50 s', /; set externalTrafficPolicy: Local$/],
   ['the same on a shared address', sharing(), 'n2 some about 50 s', /; -$/],
   ['the same in a pool that lets them share', { ...sharing(), pool: sharingLocal }, 'n2 some about 50 s', /; -$/],

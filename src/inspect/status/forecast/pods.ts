@@ -11,7 +11,7 @@ import { isSelected, type Selection } from '../observed.ts'
 type Endpoint = NonNullable<EndpointSliceResource['endpoints']>[number]
 export type ReadyEndpoints = ReadonlyMap<string | undefined, readonly Endpoint[]>
 
-/** The selector of so many Services is in one URL, which proxies limit to about 8 KiB. */
+/** The selectors of so many Services are in one URL, whose length proxies limit. */
 const SERVICES_PER_REQUEST = 100
 
 /** By the key of their Service. */
@@ -43,19 +43,19 @@ export async function readSolePods(
   cluster: Cluster,
   selection?: Selection,
 ): Promise<Map<string, PodResource>> {
-  const podNameOf = ({ metadata }: ServiceResource) => soleNodeOf(objectKey(metadata), cluster)?.pods[0]
-  const services = cluster.services.filter(
-    service =>
-      service.spec?.type === 'LoadBalancer' &&
-      selectorKeysOf(service).length > 0 &&
-      isSelected(service.metadata, selection) &&
-      podNameOf(service) !== undefined,
-  )
-  const lists = await Promise.all(batchesOf(services).map(batch => tried(listKind(kube, 'pods', queryFor(batch)))))
+  const podKeys = new Map<ServiceResource, string>()
+  for (const service of cluster.services) {
+    const { metadata, spec } = service
+    if (spec?.type !== 'LoadBalancer' || !isSelected(metadata, selection)) continue
+    const name = soleNodeOf(objectKey(metadata), cluster)?.pods[0]
+    if (name !== undefined) podKeys.set(service, objectKey({ namespace: metadata.namespace, name }))
+  }
+  const queries = batchesOf([...podKeys.keys()]).map(queryFor)
+  const lists = await Promise.all(queries.map(query => tried(listKind(kube, 'pods', query))))
   const listed = new Map(lists.flatMap(list => list ?? []).map(pod => [objectKey(pod.metadata), pod]))
   const pods = new Map<string, PodResource>()
-  for (const service of services) {
-    const pod = listed.get(objectKey({ namespace: service.metadata.namespace, name: podNameOf(service)! }))
+  for (const [service, podKey] of podKeys) {
+    const pod = listed.get(podKey)
     if (pod !== undefined) pods.set(objectKey(service.metadata), pod)
   }
   return pods
@@ -65,10 +65,12 @@ function selectorKeysOf({ spec }: ServiceResource): string[] {
   return Object.keys(spec?.selector ?? {}).sort()
 }
 
-/** The selectors of a batch have the same keys. */
+/** The selectors of a batch have the same keys. A Service without a selector is in none. */
 function batchesOf(services: readonly ServiceResource[]): ServiceResource[][] {
   const batches: ServiceResource[][] = []
-  for (const group of groupBy(services, service => selectorKeysOf(service).join()).values())
+  const byKeys = groupBy(services, service => selectorKeysOf(service).join())
+  byKeys.delete('')
+  for (const group of byKeys.values())
     for (let start = 0; start < group.length; start += SERVICES_PER_REQUEST)
       batches.push(group.slice(start, start + SERVICES_PER_REQUEST))
   return batches
