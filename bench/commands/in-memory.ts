@@ -9,6 +9,7 @@ import {
   advertisement,
   announcement,
   node,
+  object,
   pod,
   pool,
   service,
@@ -27,8 +28,8 @@ const ownerOf = (index: number) => nodes[index % nodes.length]!
 
 /** Real objects have about 1 KiB that no command looks at. */
 const FIELDS = Object.fromEntries(numbers.slice(0, 60).map(index => [`f:field${index}`, {}]))
-const asStored = (object: KubeObject) =>
-  withMetadata(locate(object, 'metallb-system'), {
+const asStored = (one: KubeObject) =>
+  withMetadata(locate(one, 'metallb-system'), {
     creationTimestamp: '2026-01-01T00:00:00Z',
     ...{ managedFields: [{ manager: 'kubectl', operation: 'Update', fieldsV1: FIELDS }] },
   })
@@ -46,13 +47,25 @@ function sliceOf(index: number, pods: number): KubeObject {
   return Object.assign(slice(`web-${index}`, ownerOf(index)), { endpoints })
 }
 
+/** With its first Pod, which the forecast reads if it is the only one. */
+function applicationOf(index: number, pods: number): KubeObject[] {
+  const labels = { app: `web-${index}` }
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: labels.app, uid: '1', controller: true }]
+  const metadata = { name: `web-${index}-0`, labels, ownerReferences }
+  return [
+    service(labels.app, addressOf(index), { selector: labels }),
+    sliceOf(index, pods),
+    object('v1', 'Pod', metadata, { spec: { nodeName: ownerOf(index) } }),
+  ]
+}
+
 function installation(podsOfEach: number, controllerFlags: string[] = []): KubeObject[] {
   return [
     WEBHOOKS,
     pod('controller', 'controller', undefined, { containers: [{ args: controllerFlags }] }),
     ...nodes.flatMap(name => [node(name), speakerPod(name)]),
     pool('all', [`${addressOf(0)}-${addressOf(count - 1)}`]),
-    ...numbers.flatMap(index => [service(`web-${index}`, addressOf(index)), sliceOf(index, podsOfEach)]),
+    ...numbers.flatMap(index => applicationOf(index, podsOfEach)),
   ]
 }
 
