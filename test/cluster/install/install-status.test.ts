@@ -30,8 +30,10 @@ async function statusWith(...patterns: RegExp[]): Promise<string> {
   return output
 }
 
-/** Returns Helm's notes. */
+/** Installs the chart on the empty cluster, and returns Helm's notes. */
 async function deploy(values: Values): Promise<string> {
+  await emptyCluster()
+  await kubectl('apply', '-f', 'deploy/manifests/namespace.yaml')
   const args = ['upgrade', '--install', 'metallb', CHART, '-n', NAMESPACE, '--set=frrk8s.enabled=false', '--values=-']
   const { code, stdout, stderr } = await helm(args, values)
   assert.equal(code, 0, stderr)
@@ -43,8 +45,6 @@ test('a registry without HTTPS is named, and nobody is told to create the Secret
   t.after(() => registry.close())
   await once(registry, 'listening')
   const repository = `${plan.client.address}:${(registry.address() as AddressInfo).port}/controller`
-  await emptyCluster()
-  await kubectl('apply', '-f', 'deploy/manifests/namespace.yaml')
   const notes = await deploy({ controller: { image: { repository } } })
   assert.deepEqual(notes.match(/WARNING: \S+/g), ['WARNING: placeholder.invalid/metallb-ts/speaker'])
   const output = await statusWith(/server gave HTTP response to HTTPS client/, /which the controller creates/)
