@@ -1,6 +1,6 @@
 /** Runs the commands of docs/guide/lab.md. */
 import assert from 'node:assert/strict'
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { test } from 'node:test'
@@ -25,6 +25,9 @@ test('every command of the guide works', { skip: whyNoLab() ?? whyNotInstalled('
     rmSync(dir, { recursive: true })
   })
   for (const [, name, text] of GUIDE.matchAll(/```yaml file=(\S+)\n(.*?)```/gs)) writeFileSync(join(dir, name!), text!)
+  // The guide to routers quotes these files.
+  copyFileSync('examples/bgp/metallb.yaml', join(dir, 'bgp.yaml'))
+  copyFileSync('examples/bgp/bird.conf', join(dir, 'bird.conf'))
   writeFileSync(join(dir, 'metallbctl'), METALLBCTL)
   chmodSync(join(dir, 'metallbctl'), 0o755)
   const scripts = [...GUIDE.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
@@ -40,6 +43,6 @@ test('every command of the guide works', { skip: whyNoLab() ?? whyNotInstalled('
   const [up, logs, bgp, down] = shown
   assert.match(up!, /^node3 +Ready /m)
   assert.match(logs!, /speaker-node1\.log <==\n\{/)
-  assert.match(bgp!, /pod=web\d node=node\d[\s\S]*203\.0\.113\.0\/32[\s\S]*via 192\.168\.10\.1\d on eth0/)
+  assert.match(bgp!, /pod=web\d node=node\d[\s\S]*203\.0\.113\.1\/32[\s\S]*via 192\.168\.10\.1\d on eth0/)
   assert.equal(down, `lab '${LAB}' is down\n`)
 })
