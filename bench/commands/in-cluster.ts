@@ -1,9 +1,11 @@
 // All commands that read a cluster, with a real API server, the controller and three speakers. There are no kubelets,
 // so `test` and `install` only do what comes before their question. It runs in the network namespace of the API server.
+import { on } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { Readable } from 'node:stream'
+import type { Readable } from 'node:stream'
+import { WebSocket } from 'ws'
 import { type PodResource, pods } from '../../src/api/index.ts'
 import { Applier, parseManifest } from '../../src/lab/index.ts'
 import { readUpstream } from '../../test/framework/upstream-files.ts'
@@ -104,12 +106,11 @@ async function addWorkloadsOfUpstream(): Promise<void> {
 async function readModel(output: Readable): Promise<void> {
   const [url] = await firstMatch(output, /http:\S+/)
   const { headers } = await fetch(url, { redirect: 'manual' })
-  const events = await fetch(new URL(`${headers.get('location')}events`, url), {
+  const page = new WebSocket(new URL(`${headers.get('location')}events`, url), {
     headers: { cookie: headers.get('set-cookie')! },
   })
-  const stream = Readable.fromWeb(events.body!)
-  await firstMatch(stream, /^event: timeline/)
-  stream.destroy()
+  for await (const [message] of on(page, 'message')) if (JSON.parse(message).event === 'model') break
+  page.close()
 }
 
 async function firstMatch(input: Readable, pattern: RegExp): Promise<RegExpExecArray> {
