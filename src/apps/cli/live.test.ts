@@ -43,7 +43,8 @@ const WORKING = [...CONFIGURED, node('n1'), daemon('speaker'), service('web', '1
 
 async function clusterWith(t: TestContext, objects: KubeObject[], refusals?: Parameters<typeof serveObjects>[1]) {
   const located = objects.map(one => locate(one, NAMESPACE))
-  const api = await serveObjects(located, refusals)
+  // Commands time /version. On a busy machine, its answer would make them blame a slow API server.
+  const api = await serveObjects(located, refusals, ['/version'])
   const directory = mkdtempSync(join(tmpdir(), 'live-'))
   const kubeconfig = join(directory, 'kubeconfig')
   writeFileSync(kubeconfig, api.kubeconfig)

@@ -8,16 +8,19 @@ const PATH = /^\/apis?\/(?:[^/]+\/)?v1\w*\/(?:namespaces\/([^/]+)\/)?([^/]+)(?:\
 
 /**
  * An API server whose objects never change, for tests of commands that only read. It has every kind, also those that
- * `src/lab/apiserver` lacks. `refusals` has the status and message for requests such as `GET nodes`.
+ * `src/lab/apiserver` lacks. `refusals` has the status and message for requests such as `GET nodes`. A request for a
+ * path in `unanswered` loses its connection.
  */
 export async function serveObjects(
   objects: readonly KubeObject[],
   refusals: Readonly<Record<string, readonly [status: number, message: string]>> = {},
+  unanswered: readonly string[] = [],
 ) {
   const requests: string[] = []
   const server = createServer((request, response) => {
     requests.push(`${request.method} ${request.url}`)
     const { pathname, searchParams } = new URL(request.url!, 'http://localhost')
+    if (unanswered.includes(pathname)) return response.destroy()
     const [, namespace, plural = '', name] = PATH.exec(pathname) ?? []
     const refusal = refusals[`${request.method} ${plural}`]
     if (refusal !== undefined) return answer(response, refusal[0], status(refusal[0], '', refusal[1]))
