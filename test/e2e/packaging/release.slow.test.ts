@@ -130,7 +130,7 @@ describe('a release', { skip: whyNoImages() ?? whyNotInstalled(...PROGRAMS) }, (
   })
 
   test('the bundles of the checkout do not know the registry afterwards', async () => {
-    const { code, stderr } = await run(['dist/metallbctl.cjs', 'install', '--kubeconfig=/dev/null', '--dry-run'])
+    const { code, stderr } = await run(['dist/metallbctl.cjs', 'install', '--kubeconfig=/dev/null'])
     assert.equal(code, 1)
     assert.match(stderr, /this build knows no images/)
   })
