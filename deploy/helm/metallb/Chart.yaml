@@ -2,8 +2,8 @@ apiVersion: v2
 name: metallb
 description: Load balancer addresses for Kubernetes clusters that have no cloud around them, announced by ARP, NDP and BGP
 type: application
-version: 0.8.0
-appVersion: 0.8.0
+version: 0.9.0
+appVersion: 0.9.0
 annotations:
   metallb.io/oldest-tested-kubernetes: '1.30'
 # This refuses only clusters that lack discovery.k8s.io/v1 and policy/v1. It does not say that all others work.
