@@ -89,7 +89,10 @@ export class Cluster {
     )
   }
 
-  /** A list, for these arguments of `kubectl get`. */
+  /**
+   * A list, for these arguments of `kubectl get`. `--raw` would be much faster for long lists, but some versions of
+   * kubectl then drop the path of the server's URL, and so read another cluster behind a proxy such as Rancher.
+   */
   async get<T = KubeObject>(...args: string[]): Promise<T[]> {
     return JSON.parse(await this.kubectl(['get', ...args, '--output=json', '--request-timeout=30s'])).items
   }
