@@ -12,7 +12,7 @@ const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test
 /** These need Helm, Prometheus, actionlint or upstream's charts. */
 const withPrograms = files(
   'test/contract/**/{deploy-switch,helm*,operator-helm,monitoring,newest-upstream,upstream-files,workflows}.test.ts',
-  'test/contract/install/kustomization.test.ts',
+  'test/contract/**/{chart-in-git,kustomization,status-roles}.test.ts',
 )
 /** These simulate whole clusters. */
 const simulations = files(
