@@ -12,8 +12,10 @@ const ADDRESSES = [200, 201, 202, 204, 206, 210, 213, 214].map(host => `192.168.
 const TWO_NODES = '{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node1, node2] }] }'
 /** Requests and gratuitous replies. The speaker pads its frames to 60 bytes, and the kernel does not on a veth. */
 const UNASKED = 'arp and len = 60 and (broadcast or arp[7] = 1)'
-/** Only the last of the rounds of gratuitous packets is sent after this time. */
-const ROUNDS_MS = 4000
+/** The rounds of gratuitous packets take 4.4 s, and the limit can hold back any of them for about a second. */
+const ROUNDS_MS = 5500
+/** An announcement is a request and a reply. */
+const FIRST_FRAMES = 2
 
 for (const count of [2, 8])
   test(`${count} addresses move after a failure, and after the return`, { skip: whyNoLab() ?? false }, async t => {
@@ -31,7 +33,8 @@ for (const count of [2, 8])
         const gratuitous = new RegExp(`tell ${address},|Reply ${address} `)
         const announcements = () => frames().filter(({ line }) => gratuitous.test(line))
         const first = await waitFor(() => announcements()[0], `${node} to announce ${address}`, 30_000)
-        await waitFor(() => announcements().at(-1)!.atMs > first.atMs + ROUNDS_MS, `repetitions of ${address}`, 30_000)
+        await waitFor(() => announcements().length > FIRST_FRAMES, `a repetition of ${address}`, 30_000)
+        await waitFor(() => Date.now() > first.atMs + ROUNDS_MS, `the rounds of ${address} to end`, 30_000)
         await waitFor(() => isAnsweredAlone(lab.client, address, lab.node(node)), `${node} alone to answer`)
       }
       const peak = peakRate(frames())
