@@ -62,6 +62,8 @@ export function silencesOf(known: SilenceSources, judged: Judged, before: Previo
     const member = before.listed.get(node)
     // Memberlist has already waited longer for a speaker with upstream's timing.
     if (judged.members.has(node) || !(member?.heartbeats || member?.fast)) continue
+    // A node whose kernel answers now has lost only its speaker. A later answer comes from a node that is returning.
+    if (known.direct.get(node)?.kernelAnswers === true) continue
     silences.set(node, {
       untilMs: (before.missedSinceMs.get(node) ?? nowMs) + pauseWaitMs,
       isExtended: false,
@@ -80,8 +82,7 @@ export function silencesOf(known: SilenceSources, judged: Judged, before: Previo
 
 /** The node is back, or only its speaker has gone. In the second case a quiet takeover leaves the clients there. */
 function hasEnded(node: string, known: SilenceSources, { members, left }: Judged): boolean {
-  const kernelAnswers = known.direct.get(node)?.kernelAnswers === true
-  return members.has(node) || left.has(node) || kernelAnswers || isRestarting(node, known)
+  return members.has(node) || left.has(node) || isRestarting(node, known)
 }
 
 export function isRestarting(node: string, { listed, direct }: HealthSources): boolean {
@@ -90,7 +91,9 @@ export function isRestarting(node: string, { listed, direct }: HealthSources): b
 
 /** A speaker that has stood still itself cannot know yet whether the node is back. */
 function extended(node: string, silence: Silence, { direct, nowMs }: SilenceSources, before: PreviousView): Silence {
-  const mayBeBack = direct.get(node)?.state === 'alive' || nowMs - before.computedMs > OWN_PAUSE_MS
+  const evidence = direct.get(node)
+  const isHeard = evidence?.state === 'alive' || evidence?.kernelAnswers === true
+  const mayBeBack = isHeard || nowMs - before.computedMs > OWN_PAUSE_MS
   if (!mayBeBack || silence.isExtended || silence.untilMs >= nowMs + RETURN_MS) return silence
   return { ...silence, untilMs: nowMs + RETURN_MS, isExtended: true }
 }
