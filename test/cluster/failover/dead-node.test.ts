@@ -157,10 +157,9 @@ describe('fast endpoint removal', () => {
     })
     const summary = JSON.stringify(results)
     t.diagnostic(summary)
-    assert.ok(
-      results.some(({ failed }) => failed > 0),
-      'the node was in use',
-    )
+    // No request has to fail: TCP can repeat each lost packet in time.
+    const wasDelayed = ({ attempts }: Probe) => attempts.some(({ sent, ended }) => ended - sent >= SLOW_MS)
+    assert.ok(probes.some(wasDelayed), `no request was delayed, so the node was not in use: ${summary}`)
     for (const { lastMs } of results) assert.ok(lastMs <= LIMIT_MS, summary)
     assert.equal(readiness(pod)?.reason, 'NodeUnreachable')
     const recorded = await kube.list(events, { namespace: 'default' })
