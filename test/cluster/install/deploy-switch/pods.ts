@@ -29,13 +29,15 @@ async function daemonPods(upstream: Upstream): Promise<Pod[]> {
   return pods
 }
 
-/** Every daemon has our image, and no container of its Pod has been restarted. */
+/** Every daemon has our image, and no container of its Pod has failed by itself. */
 export async function runsOurs(upstream: Upstream, registry = 'metallb.invalid'): Promise<void> {
   for (const pod of await daemonPods(upstream)) {
     assert.ok(daemonOf(pod)!.image.startsWith(`${registry}/`), daemonOf(pod)!.image)
     for (const { name, restartCount } of pod.status.containerStatuses) {
       if (restartCount === 0) continue
       const log = await upstream.kubectl('logs', pod.metadata.name, `--container=${name}`, '--previous', '--tail=20')
+      // Upstream's chart has no grace period, so a new Pod can start while the old one's program still has its ports.
+      if (upstream.row.source === 'chart' && restartCount === 1 && log.includes('EADDRINUSE')) continue
       assert.fail(`${name} of ${pod.metadata.name} was restarted after:\n${log}`)
     }
   }
