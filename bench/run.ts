@@ -1,7 +1,7 @@
 // npm run bench [-- NAME [ARGUMENTS]]: runs a benchmark, or all of them, or lists them. Each prints a table and writes
 // bench/results/NAME.json.
 import { spawnSync } from 'node:child_process'
-import { KNOWN_MEMORY_FLAGS, START_FLAGS } from '../src/adapters/system/node-flags.ts'
+import { MEMORY_FLAGS, START_FLAGS } from '../src/adapters/system/node-flags.ts'
 
 const BENCHES: Readonly<Record<string, string>> = {
   allocator: 'assigning addresses to 1k, 10k and 60k Services, refusals, restarts, releases',
@@ -23,7 +23,7 @@ const BENCHES: Readonly<Record<string, string>> = {
 
 /** Node flags as in the image, where they decide the speed and the size of the heap. */
 const FLAGS: Readonly<Record<string, readonly string[]>> = {
-  'avoid-dead-nodes': [...START_FLAGS, ...KNOWN_MEMORY_FLAGS],
+  'avoid-dead-nodes': [...START_FLAGS, ...MEMORY_FLAGS],
 }
 
 const [first, ...rest] = process.argv.slice(2)

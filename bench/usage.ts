@@ -67,7 +67,7 @@ const IDLE_MS = 500
 
 /** Waits until the process is idle. */
 export async function quiet(pid: number): Promise<void> {
-  for (let before = Number.NEGATIVE_INFINITY; ; ) {
+  for (let before = Number.NEGATIVE_INFINITY; ;) {
     const used = cpuMsOf(pid)
     if (used - before < IDLE_MS) return
     before = used

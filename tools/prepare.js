@@ -1,5 +1,5 @@
 // Builds dist/: for `npm run build`, after npm has installed a checkout, and before it packs one. It is JavaScript,
-// because it may start in a bare clone, on any Node from 20 on.
+// because it may start in a bare clone, on an older Node.
 import { spawnSync } from 'node:child_process'
 import { existsSync, lstatSync, readdirSync, realpathSync, renameSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,8 +17,8 @@ else {
 
 /** npm runs this with the pinned Node. Where it has none for the platform, it takes the user's own. */
 function build() {
-  if (Number(process.versions.node.split('.')[0]) >= 24) return node('tools/build.ts', ...process.argv.slice(2))
-  console.error('metallb: npm could not fetch the pinned Node 24: install Node.js 24 (https://nodejs.org)')
+  if (Number(process.versions.node.split('.')[0]) >= 26) return node('tools/build.ts', ...process.argv.slice(2))
+  console.error('metallb: npm could not fetch the pinned Node 26: install Node.js 26 (https://nodejs.org)')
   process.exitCode = 1
 }
 

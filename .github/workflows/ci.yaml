@@ -19,7 +19,7 @@ jobs:
   parts:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
-    container: node:24-bookworm
+    container: node:26-bookworm
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
@@ -44,7 +44,7 @@ jobs:
     timeout-minutes: 60
     container:
       # The tests install Debian's packages, and start network namespaces and containers.
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp
     env:
       UPSTREAM_MANIFESTS: /tmp/upstream

@@ -43,7 +43,7 @@ jobs:
     needs: [tag, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    container: node:24-bookworm # the images take their libraries from the Debian that builds them
+    container: node:26-bookworm # the images take their libraries from the Debian that builds them
     defaults:
       run:
         shell: bash

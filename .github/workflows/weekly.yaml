@@ -19,7 +19,7 @@ jobs:
   mutation:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
-    container: node:24-bookworm
+    container: node:26-bookworm
     steps:
       - uses: actions/checkout@v4
         with:

@@ -1,6 +1,6 @@
 # docs/reference/installation.md, "Building the images", has the command.
 # `npm run image` builds the same without a builder, and reads here what the images start.
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 RUN apt-get update && apt-get install -y --no-install-recommends elfutils
 WORKDIR /src
 COPY package.json package-lock.json ./

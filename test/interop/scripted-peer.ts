@@ -58,7 +58,7 @@ export class ScriptedPeer {
     const framer = new Framer()
     this.#socket = socket
     socket.on('error', () => {}) // some tests reset the connection
-    socket.on('data', bytes => {
+    socket.on('data', (bytes: Buffer) => {
       framer.push(bytes)
       for (let frame = framer.next(); frame; frame = framer.next()) this.received.push(decodeMessage(frame))
     })

@@ -78,7 +78,7 @@ function commonOptions() {
   return {
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     // src/apps/version.ts
     define: {
       'process.env.METALLB_BUILD_VERSION': JSON.stringify(version),
@@ -143,8 +143,8 @@ function toolOptions(outdir: string) {
 }
 
 /**
- * metallbctl without the lab, as one file to copy to a machine without npm. It is CommonJS: outside a package, Node 20
- * takes only that for a program whose name has no ending, and kubectl finds its plugins by such names.
+ * metallbctl without the lab, as one file to copy to a machine without npm. kubectl finds its plugins by names
+ * without an ending, and Node takes such a file for CommonJS first.
  */
 export function singleFileOptions(outfile: string) {
   const { banner, ...options } = commonJsOptions()

@@ -35,7 +35,7 @@ export type Progress = (step: string) => void
 
 export const RUNTIME = 'deploy/image/runtime'
 /** base-files has os-release, without which a scanner does not know whose advisories apply. */
-const DEBIAN_PACKAGES = ['base-files', 'libc6', 'libgcc-s1', 'libstdc++6']
+const DEBIAN_PACKAGES = ['base-files', 'libatomic1', 'libc6', 'libgcc-s1', 'libstdc++6']
 /** Scanners look here for the packages of an image without dpkg. */
 export const DEBIAN_STATUS = 'var/lib/dpkg/status.d'
 export const OS_RELEASE = 'etc/os-release'
@@ -93,7 +93,7 @@ async function debianPackages(architecture: Architecture, dir: string): Promise<
   const unpack = () =>
     Promise.all(globSync(`${dir}/*.deb`).map(file => runProgram(['dpkg-deb', '--extract', file, root])))
   await unpack()
-  await download(readlinkSync(join(root, 'usr/share/doc/libgcc-s1'))) // has the licence of both GCC libraries
+  await download(readlinkSync(join(root, 'usr/share/doc/libgcc-s1'))) // has the licence of the GCC libraries
   await unpack()
   const status = join(root, DEBIAN_STATUS)
   mkdirSync(status, { recursive: true })

@@ -65,7 +65,7 @@ async function writeKrewPlugin(folder: string, version: string, url: string): Pr
       version: `v${version}`,
       shortDescription: 'Install, examine and test MetalLB',
       description: 'Says why a Service has no address or is unreachable, and what a change would do.',
-      caveats: 'Needs Node.js 20 from 20.19 on, or 22.12 or newer.',
+      caveats: 'Needs Node.js 26 or newer.',
       platforms: [platform],
     },
   }

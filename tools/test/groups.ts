@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { groupBy } from '../../src/core/collections/sets.ts'
+import { groupBy } from '../../src/core/collections/group-by.ts'
 
 /**
  * A file belongs to the first folder that contains it. Tests elsewhere have a process to themselves, and may change it:

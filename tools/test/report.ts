@@ -1,6 +1,6 @@
 /** What a run of tests found. If TEST_REPORT names a file, each run appends its report to it as a line of JSON. */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
-import { groupBy } from '../../src/core/collections/sets.ts'
+import { groupBy } from '../../src/core/collections/group-by.ts'
 
 export interface Skipped {
   readonly test: string

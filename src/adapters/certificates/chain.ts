@@ -66,7 +66,7 @@ function namesOf({ raw }: X509Certificate): { issuer: Buffer; subject: Buffer } 
 /** The elements in a DER element (X.690 section 8.1), each with its tag and length. */
 function elementsIn(element: Buffer): Buffer[] {
   const elements: Buffer[] = []
-  for (let at = contentOf(element, 0).start; at < element.length; ) {
+  for (let at = contentOf(element, 0).start; at < element.length;) {
     const { end } = contentOf(element, at)
     elements.push(element.subarray(at, end))
     at = end

@@ -187,7 +187,7 @@ test('a replaced certificate is served within 10 s, and existing connections con
     'both fingerprints are reported',
   )
   old.write('GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n')
-  const [chunk] = (await new Promise(resolve => old.once('data', data => resolve([data])))) as [Buffer]
+  const chunk = await new Promise<Buffer>(resolve => old.once('data', resolve))
   assert.match(String(chunk), /^HTTP\/1.1 200/)
   old.destroy()
   assert.equal(log.lines.filter(({ fields }) => fields.msg === 'serving certificate reloaded').length, 1)

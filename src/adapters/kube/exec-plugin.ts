@@ -67,7 +67,7 @@ async function runPlugin({ where, command, policy, args, env, apiVersion, cluste
   const allowed = await policy(command)
   // cross-spawn starts the batch files of Windows. By itself it would look in the current folder before the PATH.
   const program = findProgram(allowed, process.env) ?? allowed
-  const { default: spawn } = await import('cross-spawn')
+  const { spawn } = await import('cross-spawn')
   const info = { apiVersion, kind: 'ExecCredential', spec: { interactive: false, ...(cluster && { cluster }) } }
   const child = spawn(program, args, {
     env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },

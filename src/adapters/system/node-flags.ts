@@ -12,10 +12,8 @@ export const START_FLAGS = [
 ]
 
 /** The flags that save memory. A daemon sets them itself, when its code is loaded. */
-const MEMORY_FLAGS = [
+export const MEMORY_FLAGS = [
   '--optimize-for-size',
-  // Otherwise V8 collects no young objects while it marks the old ones, and a burst of work doubles the heap.
-  '--no-separate-gc-phases',
   // V8 lets even a small heap grow by 8 MB between full collections. This starts them halfway.
   '--incremental-marking-soft-trigger=50',
   // Otherwise a function that was busy once, as in the start, keeps its code for ever.
@@ -25,12 +23,3 @@ const MEMORY_FLAGS = [
   // A higher count would not hold back the larger one: functions that ran during the start keep the default count.
   '--no-turbofan',
 ]
-
-/**
- * The npm package also runs on other versions than that of the images. Older ones have no other optimizing compiler
- * than Turbofan, and newer ones complain of a flag that they lack.
- */
-const MAJOR = Number.parseInt(process.versions.node, 10)
-export const KNOWN_MEMORY_FLAGS = MEMORY_FLAGS.filter(
-  flag => !(MAJOR < 24 && flag.includes('turbofan')) && !(MAJOR > 24 && flag.includes('gc-phases')),
-)

@@ -19,7 +19,7 @@ export function streamOf(
     failure = error
   })
   socket.on('end', () => socket.end())
-  socket.on('data', data => {
+  socket.on('data', (data: Buffer) => {
     if (!over) events.data(new Uint8Array(data))
   })
   socket.on('drain', () => {

@@ -1,6 +1,5 @@
 /** Checks for combinations of peers that FRR does not support on one node. */
 
-import { intersects } from '../../core/collections/sets.ts'
 import { type ConfiguredPeer, oldestFirst } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
@@ -92,7 +91,7 @@ function nodesOf({ spec }: BGPPeerResource, nodes: readonly Labelled[]): Nodes {
 function overlap(a: Nodes, b: Nodes): boolean {
   if (a === 'unknown' || b === 'unknown') return false
   if (a === 'every') return b === 'every' || b.size > 0
-  return b === 'every' ? a.size > 0 : intersects(a, b)
+  return b === 'every' ? a.size > 0 : !a.isDisjointFrom(b)
 }
 
 function identifier({ peerAddress, interface: name = '', vrf }: Spec): string {

@@ -117,7 +117,7 @@ function entriesOf(pools: readonly Pool[], family: Family): Entry[] {
 
 function firstEndingAtOrAfter(entries: readonly Entry[], value: bigint): number {
   let low = 0
-  for (let high = entries.length; low < high; ) {
+  for (let high = entries.length; low < high;) {
     const middle = (low + high) >> 1
     if (entries[middle]!.range.last < value) low = middle + 1
     else high = middle

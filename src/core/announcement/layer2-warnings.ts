@@ -1,5 +1,5 @@
 /** What a Service asks of layer 2 and does not get, although it may be announced. */
-import { groupBy } from '../collections/sets.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import { handlesClass, PREFERRED_NODE_ANNOTATION, type Service } from '../kubernetes/service.ts'
 import { type Reason, worded } from '../reasons/reason.ts'

@@ -2,8 +2,9 @@
  * The preference for the node that has a Service's address on an interface. Its kernel answers ARP and NDP in any case,
  * so any other owner would compete with it, and would also attract the traffic to the node's own ports.
  */
+
+import { groupBy } from '../collections/group-by.ts'
 import { memoized } from '../collections/memoized.ts'
-import { groupBy } from '../collections/sets.ts'
 import type { Config } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
 import type { Node } from '../kubernetes/service.ts'

@@ -35,13 +35,13 @@ export class NodeSubnets {
     for (const [node, { subnets }] of reports) {
       if (subnets === undefined || subnets === 'unknown') continue
       this.#listing.add(node)
-      for (const text of subnets) entryOf(nodesIn, text, () => []).push(node)
+      for (const text of subnets) nodesIn.getOrInsert(text, []).push(node)
     }
     this.all = new Set(nodesIn.keys())
     for (const [text, nodes] of nodesIn) {
       const prefix = parsePrefix(text)
       if (prefix === undefined) continue
-      const networks = entryOf(this.#subnets[prefix.family], prefix.length, () => new Map())
+      const networks = this.#subnets[prefix.family].getOrInsertComputed(prefix.length, () => new Map())
       networks.set(prefix.network, { text, nodes })
     }
   }
@@ -54,7 +54,9 @@ export class NodeSubnets {
     const rules = addresses.flatMap(address => {
       const subnets = this.#containing(address)
       const names = namesOf(subnets)
-      return subnets.length === 0 ? [] : entryOf(this.#rules, names, () => this.#ruleAgainstOthers(subnets, names))
+      return subnets.length === 0
+        ? []
+        : this.#rules.getOrInsertComputed(names, () => this.#ruleAgainstOthers(subnets, names))
     })
     return rules.length > 1 ? [...new Set(rules)] : rules
   }
@@ -117,9 +119,4 @@ function namesOf(subnets: readonly Subnet[]): string {
 
 function nodesOf(subnets: readonly Subnet[]): Set<string> {
   return new Set(subnets.flatMap(({ nodes }) => nodes))
-}
-
-function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
-  if (!map.has(key)) map.set(key, create())
-  return map.get(key)!
 }

@@ -52,7 +52,7 @@ export class Pseudonyms {
     this.#names = names
     const longestFirst = [...names.keys()].sort((a, b) => b.length - a.length)
     if (longestFirst.length > 0)
-      this.#pattern = new RegExp(`(?<![A-Za-z0-9])(?:${longestFirst.map(escaped).join('|')})(?![A-Za-z0-9])`, 'g')
+      this.#pattern = new RegExp(`(?<![A-Za-z0-9])(?:${longestFirst.map(RegExp.escape).join('|')})(?![A-Za-z0-9])`, 'g')
   }
 
   /** The text with the same words for the same things, whatever its format. */
@@ -121,8 +121,4 @@ function collectFields(value: unknown, into: Set<string>): void {
     if (!Array.isArray(value)) into.add(name)
     collectFields(part, into)
   }
-}
-
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }

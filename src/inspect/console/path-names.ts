@@ -2,7 +2,7 @@
 
 import { parseConfig, parseEndpoints, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import { type BgpNodeExplanation, poolOf } from '../../core/announcement/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { Config } from '../../core/config/index.ts'
 import { selects } from '../../core/kubernetes/labels.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'

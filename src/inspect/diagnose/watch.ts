@@ -7,7 +7,7 @@ import {
   parseService,
   type ServiceResource,
 } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { counted, shortList, times } from '../../core/text/words.ts'
 import type { AddressProbe, ServiceView } from '../../speaker-api/index.ts'
 import { type Answers, speakerNodes } from '../source/index.ts'

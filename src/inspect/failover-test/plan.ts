@@ -1,6 +1,6 @@
 /** What the test will do, decided before it creates anything. */
 import { type ClusterState, explainBgp, explainLayer2, type NodeReport } from '../../core/announcement/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { BgpAdvertisement, L2Advertisement } from '../../core/config/index.ts'
 import { type Address, BITS, compareAddresses, formatAddress } from '../../core/ip/index.ts'
 import { selects } from '../../core/kubernetes/labels.ts'

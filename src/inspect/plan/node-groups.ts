@@ -7,8 +7,8 @@ import {
   objections,
   servingEndpoints,
 } from '../../core/announcement/index.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { memoized } from '../../core/collections/memoized.ts'
-import { groupBy } from '../../core/collections/sets.ts'
 import { selects } from '../../core/kubernetes/labels.ts'
 
 /** Node names, sorted; never empty. */

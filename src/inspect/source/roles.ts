@@ -1,6 +1,6 @@
 /** Finds the Roles and bindings that MetalLB's Pods lack. */
 import type { PodResource } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { LackingRole } from './cluster.ts'
 import { factOf, tried } from './fact.ts'

@@ -2,7 +2,7 @@
  * The checks between nodes that a firewall blocks. One is a problem if an enabled option needs it. Otherwise it is a
  * note, because clients fare no worse than with upstream.
  */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { BlockedCheck } from '../../speaker-api/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'

@@ -1,6 +1,6 @@
 /** Problems that speakers report about their nodes. Each speaker knows the reports of all. */
 import { NodeSubnets, nodeOutdated, outdatedNodes, whyNoNdp } from '../../core/announcement/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { adviceAgainst, unhealthyProxies } from '../diagnose/index.ts'
 import { type Cluster, NOT_QUERIED } from '../source/index.ts'

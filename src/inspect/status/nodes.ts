@@ -1,7 +1,7 @@
 import { parseNode, SPEAKER_STATE_ANNOTATION } from '../../api/index.ts'
 import { stateOf as configurationStateOf } from '../../control/shared/config/index.ts'
 import { type AnnouncementOptions, drainReason } from '../../core/announcement/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { formatReason } from '../../core/reasons/reason.ts'
 import { membersOf } from '../explain/index.ts'
 import { areUnread, type Cluster, podsOf, speakerOptions, versionOf } from '../source/index.ts'

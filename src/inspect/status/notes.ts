@@ -1,6 +1,6 @@
 /** What is worth knowing and is no problem. Notes do not change the exit code. */
 
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { mayBeReplaced } from '../../core/kubernetes/data-plane.ts'
 import { shortList } from '../../core/text/words.ts'
 import { nodeAgentsOf } from '../explain/index.ts'

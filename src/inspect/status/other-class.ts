@@ -1,6 +1,6 @@
 /** Services that MetalLB ignores because of their `loadBalancerClass`, and that no other load balancer serves. */
 import { parseService } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { rangeContains } from '../../core/ip/index.ts'
 import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'

@@ -3,7 +3,7 @@ import { addressConflictsOf, hostAddressesOf, INTERIM_OWNER_LABEL, parseNode } f
 import { hostRanges } from '../../control/shared/cluster-use/index.ts'
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
 import { reservedStatement, type UsedRange } from '../../core/allocator/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/kubernetes/labels.ts'
 import { whyDown } from '../explain/index.ts'

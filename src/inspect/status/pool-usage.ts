@@ -54,7 +54,7 @@ export class HeldAddresses {
 
   #countBelow(address: Address): number {
     let low = 0
-    for (let high = this.#held.length; low < high; ) {
+    for (let high = this.#held.length; low < high;) {
       const middle = (low + high) >> 1
       if (compareAddresses(this.#held[middle]!.address, address) < 0) low = middle + 1
       else high = middle

@@ -1,5 +1,5 @@
 /** The form of a problem, and how equal ones become one. */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { type Check, PROBLEMS, type ProblemCode } from '../diagnose/index.ts'
 
 /** The lines of the summary. */

@@ -1,5 +1,5 @@
 /** Everything that does not work, may soon not work, or is not known. The sentences are those of `../diagnose`. */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { counted } from '../../core/text/words.ts'
 import {

@@ -1,7 +1,7 @@
 /** Which options of `highAvailability` are on, by the flags of the Pods, and what keeps them from working. */
 import type { PodResource } from '../../api/index.ts'
 import { MIN_REPORTS } from '../../control/shared/dead-nodes/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { shortList } from '../../core/text/words.ts'
 import { membersOf, nodeAgentsOf, whyIdle } from '../explain/index.ts'
 import { isFlagOn, podsOf, settingOf } from '../source/index.ts'

@@ -3,7 +3,7 @@
 import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.ts'
 import { PEER_FROM, routerIn } from '../../api/index.ts'
 import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { formatAddress, parseAddress, splitZone } from '../../core/ip/index.ts'
 import { selects } from '../../core/kubernetes/labels.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'

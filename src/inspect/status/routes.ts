@@ -1,6 +1,6 @@
 /** Which nodes send a router the routes of a Service. A ServiceBGPStatus says only which peers should get them. */
 import { notSentOf, type ServiceBGPStatusResource } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { FAMILY_NAMES, type Family, isLinkLocal, parseAddress } from '../../core/ip/index.ts'
 import { adviceAgainst, adviceOnUnsentFamily, type ProblemCode } from '../diagnose/index.ts'
 import type { Cluster } from '../source/index.ts'

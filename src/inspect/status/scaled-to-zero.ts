@@ -7,7 +7,7 @@ import {
   type ServiceResource,
   statefulSets,
 } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { selectorMatches } from '../../core/kubernetes/labels.ts'
 import { objectKey, type ResourceType } from '../../core/kubernetes/object.ts'
 import { type Cluster, factOf, type LiveCluster } from '../source/index.ts'

@@ -1,6 +1,6 @@
 /** Finds cause and remedy for the Services whose status shows a problem, as `metallbctl diagnose --passive` would. */
 import { parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import { type Diagnosis, diagnoseService, type Phase } from '../diagnose/index.ts'
 import { allocatorOf, type ExplainOptions } from '../explain/index.ts'

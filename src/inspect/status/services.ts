@@ -7,8 +7,8 @@ import {
   serviceL2Statuses,
 } from '../../api/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { memoized } from '../../core/collections/memoized.ts'
-import { groupBy } from '../../core/collections/sets.ts'
 import { FAMILY_NAMES, type Family } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/kubernetes/object.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'

@@ -1,7 +1,7 @@
 /** Warns about the announcements of Services. Only settings count, and not which Pods or nodes work at the moment. */
 import { parseNode } from '../../api/index.ts'
 import { admit, type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { Config, Finding } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'

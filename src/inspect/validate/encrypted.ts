@@ -1,5 +1,5 @@
 /** What cannot be checked because files have encrypted values. */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { shortList } from '../../core/text/words.ts'
 import { concernsEncrypted, encryptedPaths, type FileObject, isEncrypted, ownPaths } from '../files/index.ts'

@@ -27,7 +27,7 @@ export async function testPull(host: Host, cluster: Cluster, pod: Pod): Promise<
 }
 
 async function waitForPull({ clock }: Host, cluster: Cluster, name: string, node?: string): Promise<Finding[]> {
-  for (const deadline = clock.monotonic() + TIMEOUT_MS; clock.monotonic() < deadline; ) {
+  for (const deadline = clock.monotonic() + TIMEOUT_MS; clock.monotonic() < deadline;) {
     const [pod] = await cluster.get<Pod>('pods', `--field-selector=metadata.name=${name}`)
     const waiting = pod?.status?.containerStatuses?.flatMap(({ state }) => state?.waiting ?? [])
     const failed = waiting?.find(({ reason = '' }) => reason.includes('Image'))

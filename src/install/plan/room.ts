@@ -2,7 +2,7 @@
  * Who would be evicted? A speaker whose request does not fit its node preempts the Pods of users, and such a controller
  * stays Pending. This counts requests as the scheduler does, for Helm and for manifests.
  */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import { shortList } from '../../core/text/words.ts'
 import { type Finding, failure, warning } from '../finding.ts'
 import {

@@ -1,5 +1,5 @@
 /** Reads the objects that manifests stand for. */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { Cluster } from '../cluster.ts'
 

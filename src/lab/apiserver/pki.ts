@@ -3,8 +3,6 @@ import 'reflect-metadata' // @peculiar/x509 does not load without it
 import { webcrypto } from 'node:crypto'
 import * as x509 from '@peculiar/x509'
 
-x509.cryptoProvider.set(webcrypto as unknown as Parameters<typeof x509.cryptoProvider.set>[0])
-
 export interface CertifiedKey {
   readonly certPem: string
   readonly keyPem: string

@@ -1,5 +1,5 @@
 /** The decisions of the nodes about a Service, with each reason once. */
-import { groupBy } from '../../core/collections/sets.ts'
+import { groupBy } from '../../core/collections/group-by.ts'
 import type { NodeDecision, ServicePath } from '../../inspect/console/index.ts'
 
 export interface Decided {

@@ -77,7 +77,7 @@ function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), 
   }
   const run = (fromMs: number, untilMs: number) => {
     for (let now = fromMs; now < untilMs; now = Math.max(now + 1, Math.ceil(responder.nextAt() ?? untilMs))) {
-      for (let before = -1; before < sent.length; ) {
+      for (let before = -1; before < sent.length;) {
         before = sent.length
         responder.announce(now, 8)
         hear(now)

@@ -244,7 +244,7 @@ export class TakeoverSegment<K> {
 
   #settle(): void {
     const buffer = new Uint8Array(256)
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       moved = false
       for (const { wire } of [this.old, this.new]) {
         const length = wire.receive(buffer)

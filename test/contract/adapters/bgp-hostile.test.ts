@@ -145,7 +145,7 @@ test('a router that does not read: little is queued, the session ends with 8/0, 
   session.announce(routes)
   other.session.announce(routes.slice(0, 100))
   await setup.until(() => session.status.sent.update > 10, 'the first messages')
-  for (let before = 0; before !== session.status.sent.update; ) {
+  for (let before = 0; before !== session.status.sent.update;) {
     before = session.status.sent.update
     for (let turn = 0; turn < 50; turn++) await new Promise(resolve => setTimeout(resolve, 2))
   }

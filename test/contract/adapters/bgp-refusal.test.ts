@@ -38,7 +38,7 @@ class Caller {
     this.socket.on('end', () => {
       this.over ??= 'end'
     })
-    this.socket.on('data', data => {
+    this.socket.on('data', (data: Buffer) => {
       this.#framer.push(new Uint8Array(data))
       for (let frame = this.#framer.next(); frame; frame = this.#framer.next()) {
         const message = decodeMessage(frame, PLAIN_WIRE)

@@ -65,7 +65,7 @@ export class ScriptedRouter {
     this.sockets.push(socket)
     const framer = new Framer()
     socket.on('error', () => {})
-    socket.on('data', data => {
+    socket.on('data', (data: Buffer) => {
       framer.push(new Uint8Array(data))
       for (let frame = framer.next(); frame; frame = framer.next()) this.messages.push(decodeMessage(frame, PLAIN_WIRE))
     })

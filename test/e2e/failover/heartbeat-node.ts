@@ -76,7 +76,7 @@ createInterface({ input: process.stdin }).on('line', line => void obey(JSON.pars
 async function obey(command: Command): Promise<void> {
   if (command.do === 'block') {
     tell({ blocking: true })
-    for (const end = performance.now() + command.ms; performance.now() < end; );
+    for (const end = performance.now() + command.ms; performance.now() < end;);
     tell({ blocking: false })
   }
   if (command.do === 'publish') membership.publish(command.interfaces)

@@ -54,7 +54,6 @@ export async function checkCommands({ dir, metallbctl }: Installed, lab: string,
 
   for (const [command, output] of cases)
     assert.match(await succeed(...command.split(' '), '--kubeconfig', kubeconfig), output)
-  // The metrics library asks for a newer Node.js than our oldest.
   assert.match(await metricsOf({ netns: netnsOf(lab, 'node1') }), /^metallb_speaker_announced\{.*\} 1$/m)
   await succeed('lab', 'down', '--name', lab)
 }

@@ -1,6 +1,6 @@
 /**
- * The npm package, as people have it: packed, installed in an empty folder, used from another one, by each Node it
- * supports.
+ * The npm package, as people have it: packed, installed in an empty folder, used from another one, by the oldest Node
+ * that it supports and by the pinned one.
  */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -17,12 +17,7 @@ import { checkInstall } from './install.ts'
 
 const LAB = 'package'
 const REGISTRY = 'registry.example.com/lb'
-/** The oldest one is first: it lacks most. */
-const NODES: Readonly<Record<string, string>> = {
-  20: dirname(OLDEST_NODE),
-  22: resolve('build/nodes/node_modules/node-22/bin'),
-  24: dirname(process.execPath),
-}
+const NODES = { oldest: OLDEST_NODE, pinned: process.execPath }
 
 /** From this version on, npm installs from a URL or from git only with a flag. */
 const NPM_12 = resolve('build/nodes/node_modules/npm/bin/npm-cli.js')
@@ -59,7 +54,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
    * /usr/sbin.
    */
   const use = (node: string, argv: readonly string[]): Promise<Output> => {
-    const PATH = [NODES[node], bin, '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter)
+    const PATH = [dirname(node), bin, '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter)
     return run(['env', `--chdir=${elsewhere}`, ...argv], { env: { PATH } })
   }
 
@@ -69,8 +64,7 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   before(async () => {
     mkdirSync(elsewhere)
     writeFileSync(join(elsewhere, 'first.yaml'), FILES)
-    const node22 = `node-22@npm:node-linux-${process.arch}@22.12.0`
-    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', node22, 'npm@12'])
+    await must(['npm', 'install', '--silent', '--prefix=build/nodes', '--prefer-offline', 'npm@12'])
     await must(['npm', 'pack', '--silent', `--pack-destination=${dir}`])
     await must(['npm', 'install', '--silent', `--prefix=${dir}`, ...globSync(join(dir, '*.tgz'))])
   })
@@ -90,9 +84,9 @@ describe('the npm package', { skip: whyNoLab() }, () => {
     assert.deepEqual(unwanted, [])
   })
 
-  for (const node of Object.keys(NODES))
-    test(`Node ${node} runs its commands, and a lab with the daemons`, async () => {
-      assert.match((await use(node, ['node', '--version'])).stdout, new RegExp(`^v${node}\\.`))
+  for (const [name, node] of Object.entries(NODES))
+    test(`the ${name} Node runs its commands, and a lab with the daemons`, async () => {
+      assert.equal((await use(node, ['node', '--print', 'process.execPath'])).stdout, `${node}\n`)
       const valid = await use(node, ['metallbctl', 'validate', '-f', 'first.yaml'])
       assert.deepEqual([valid.code, valid.stderr], [0, ''], valid.stdout)
       const explained = await use(node, ['kubectl', 'metallb', 'explain', 'service', 'default/web', '-f', 'first.yaml'])
@@ -106,15 +100,15 @@ describe('the npm package', { skip: whyNoLab() }, () => {
 
   test('the oldest Node installs the last commit globally from git', async () => {
     const prefix = join(dir, 'global#1') // as a Windows path, this one is no URL
-    const env = { PATH: [NODES[20], process.env.PATH].join(delimiter) }
+    const env = { PATH: [dirname(OLDEST_NODE), process.env.PATH].join(delimiter) }
     await must(['sh', '-c', `${guideLine('git+file')} --prefix='${prefix}' --prefer-offline`], {
       env,
       timeoutMs: 900_000,
     })
-    const { stdout, stderr } = await use('20', [join(prefix, 'bin/metallbctl'), 'version'])
+    const { stdout, stderr } = await use(OLDEST_NODE, [join(prefix, 'bin/metallbctl'), 'version'])
     assert.ok(stdout.includes(`(commit ${(await must(['git', 'rev-parse', 'HEAD'])).trim()}`), stdout + stderr)
     assert.equal(globSync('lib/node_modules/metallb/node_modules/@koromix/*', { cwd: prefix }).length, 1)
-    await checkInstallOf('20', join(prefix, 'bin/metallbctl'))
+    await checkInstallOf(OLDEST_NODE, join(prefix, 'bin/metallbctl'))
   })
 
   test("npm 12 accepts the guide's lines for a release and for a clone", async t => {
@@ -135,10 +129,10 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   test('metallbctl is also a single file, which works under any name', async () => {
     const copy = join(elsewhere, 'kubectl-metallb')
     await must(['install', 'dist/metallbctl.cjs', copy])
-    const explained = await use('20', [copy, 'explain', 'service', 'default/web', '-f', 'first.yaml'])
+    const explained = await use(OLDEST_NODE, [copy, 'explain', 'service', 'default/web', '-f', 'first.yaml'])
     assert.match(explained.stdout, /192\.0\.2\.10/, explained.stderr)
-    await checkInstallOf('20', copy)
-    const lab = await use('20', [copy, 'lab', 'up', '--name', LAB])
+    await checkInstallOf(OLDEST_NODE, copy)
+    const lab = await use(OLDEST_NODE, [copy, 'lab', 'up', '--name', LAB])
     assert.deepEqual(
       [lab.code, lab.stderr],
       [1, 'metallbctl lab: the lab needs the npm package or a checkout: one file does not contain it\n'],

@@ -61,9 +61,9 @@ export function checkMonitors(objects: readonly Manifest[]): number {
   for (const { kind, metadata, spec } of objects) {
     if (kind !== 'ServiceMonitor' && kind !== 'PodMonitor') continue
     const selector = spec!.selector!.matchLabels!
+    const havePort = kind === 'PodMonitor' ? podsHave : servicesHave
     for (const { port } of spec!.endpoints ?? spec!.podMetricsEndpoints!) {
-      const found = kind === 'PodMonitor' ? podsHave(objects, selector, port) : servicesHave(objects, selector, port)
-      assert.ok(found, `${kind} ${metadata.name} finds no port ${port}`)
+      assert.ok(havePort(objects, selector, port), `${kind} ${metadata.name} finds no port ${port}`)
       ports++
     }
   }

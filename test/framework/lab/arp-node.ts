@@ -56,7 +56,7 @@ async function execute(command: Command): Promise<void> {
   if (command.do === 'metrics') print({ metrics: Object.fromEntries(metrics.series) })
   if (command.do === 'block') {
     print({ blocking: true })
-    for (const end = performance.now() + command.ms; performance.now() < end; );
+    for (const end = performance.now() + command.ms; performance.now() < end;);
     print({ blocking: false })
   }
   if (command.do === 'update') {

@@ -215,7 +215,7 @@ class End implements Stream {
 
   /** Splits the data into pieces of random length up to `PIECE`. */
   *#pieces(bytes: Uint8Array): Iterable<Uint8Array> {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const length = 1 + Math.floor(this.#network.random.next() * PIECE)
       yield bytes.slice(at, at + length)
       at += length

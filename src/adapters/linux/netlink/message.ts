@@ -49,7 +49,7 @@ export type NetlinkMessage =
 export function parseNetlink(bytes: Uint8Array, little: boolean): NetlinkMessage[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const messages: NetlinkMessage[] = []
-  for (let at = 0; at + 16 <= bytes.length; ) {
+  for (let at = 0; at + 16 <= bytes.length;) {
     const length = view.getUint32(at, little)
     if (length < 16 || at + length > bytes.length) break
     if ((view.getUint16(at + 6, little) & NLM_F_DUMP_INTR) !== 0) messages.push({ kind: 'interrupted' })
@@ -120,7 +120,7 @@ function parseAddress(type: number, body: DataView, little: boolean): NetlinkMes
 /** {u16 length; u16 type} and the value, each aligned to four bytes; the upper two bits of the type are flags. */
 export function parseAttributes(body: DataView, start: number, little: boolean): Map<number, Uint8Array> {
   const attributes = new Map<number, Uint8Array>()
-  for (let at = start; at + 4 <= body.byteLength; ) {
+  for (let at = start; at + 4 <= body.byteLength;) {
     const length = body.getUint16(at, little)
     if (length < 4 || at + length > body.byteLength) break
     const type = body.getUint16(at + 2, little) & 0x3fff

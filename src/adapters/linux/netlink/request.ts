@@ -63,7 +63,7 @@ export function attributesOf(bytes: Uint8Array = new Uint8Array(), start = 0): M
  */
 export function recordsOf(bytes: Uint8Array = new Uint8Array()): Uint8Array[] {
   const records: Uint8Array[] = []
-  for (let at = 0; at + 4 <= bytes.length; ) {
+  for (let at = 0; at + 4 <= bytes.length;) {
     const length = viewOf(bytes).getUint16(at, LITTLE)
     if (length < 4) break
     records.push(bytes.subarray(at, at + length))

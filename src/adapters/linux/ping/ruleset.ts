@@ -4,7 +4,7 @@
  * They need Linux 5.9, because older kernels cannot reject a packet before routing. Packets of the node and of its Pods
  * are not treated.
  */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { type Address, addressBytes, type Family, type Prefix } from '../../../core/ip/index.ts'
 import type { PingRules } from '../../../ports/index.ts'
 import { accept, destinationIn, drop, goto, type Statement } from '../nftables/expressions.ts'

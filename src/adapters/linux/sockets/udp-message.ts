@@ -95,7 +95,7 @@ export class UdpReader {
 
   #readControl(end: number): void {
     this.ttl = 0
-    for (let at = 0; at + CMSG_HEADER <= end; ) {
+    for (let at = 0; at + CMSG_HEADER <= end;) {
       const length = Number(this.#controlView.getBigUint64(at, LITTLE))
       if (length < CMSG_HEADER) return
       this.#note(

@@ -3,7 +3,7 @@
 import { style, table } from '../../../adapters/system/terminal.ts'
 import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announcement/index.ts'
 import { MAX_PAUSE_MS } from '../../../core/announcement/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../../core/reasons/reason.ts'

@@ -1,6 +1,6 @@
 /** What `metallbctl test` prints. */
 import { style, table } from '../../../adapters/system/terminal.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { FAMILY_NAMES } from '../../../core/ip/index.ts'
 import { escapeControls } from '../../../core/text/controls.ts'
 import { sentence } from '../../../core/text/words.ts'

@@ -1,5 +1,5 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { splitZone } from '../../../core/ip/index.ts'
 import type { NeighborConfig, NeighborState, RouteState, SpeakerSessions } from '../../../speaker-api/index.ts'
 

@@ -131,10 +131,9 @@ for (const [text, refusal, options] of cases)
     assert.equal(allowed, refusal === undefined, status.message)
     if (refusal === undefined) return assert.equal(status.code, 200)
     assert.deepEqual([status.code, status.reason], [403, 'Forbidden'])
-    assert.match(status.message!, typeof refusal === 'string' ? new RegExp(escaped(refusal)) : refusal)
+    assert.match(status.message!, typeof refusal === 'string' ? new RegExp(RegExp.escape(refusal)) : refusal)
   })
 
-const escaped = (text: string) => text.replace(/[[\]()./*+?"]/g, '\\$&')
 const at = (object: KubeObject, namespace = NAMESPACE) => ({ ...object, metadata: { namespace, ...object.metadata } })
 
 test('another namespace is refused on CREATE, and not on UPDATE', async () => {

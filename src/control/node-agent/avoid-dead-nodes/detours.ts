@@ -5,7 +5,7 @@ import {
   SERVICE_NAME_LABEL,
   type ServiceResource,
 } from '../../../api/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { type Address, FAMILY_NAMES, parseAddress } from '../../../core/ip/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { Backend, Detour } from '../../../ports/index.ts'

@@ -1,7 +1,7 @@
 /** The routes of a Service that established sessions cannot carry, as when the router lacks their address family. */
 import { type NotSent, type ServiceResource, services } from '../../../api/index.ts'
 import type { ServiceRoute } from '../../../core/announcement/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { bgpPeerOf, type Peer } from '../../../core/config/index.ts'
 import { FAMILY_NAMES, type Family } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/reasons/lasting-problems.ts'

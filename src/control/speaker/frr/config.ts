@@ -65,9 +65,7 @@ function routersOf(neighbors: readonly Neighbor[]): Neighbor[][] {
 
 /** In the order of the keys. */
 function grouped<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>()
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
-  return [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, members]) => members)
+  return [...Map.groupBy(items, keyOf)].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, members]) => members)
 }
 
 function routerLines(neighbors: readonly Neighbor[]): Block {

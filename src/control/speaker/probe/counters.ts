@@ -1,5 +1,5 @@
 /** What the kernel has counted as dropped during a trace, of any traffic. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import type { KernelDrops, Queue, Tracing } from '../../../ports/index.ts'
 import type { TraceAnswer } from '../../../speaker-api/index.ts'
 

@@ -1,6 +1,6 @@
 /** Sends many test packets during a trace: enough to meet every endpoint, and to show that some are lost. */
 import { parseService } from '../../../api/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
 import { type Clock, sleep, TRACE_MARK } from '../../../ports/index.ts'
 import { datagramFrame, resetFrame, type SynPacket, synFrame } from '../../../protocols/tcp/index.ts'

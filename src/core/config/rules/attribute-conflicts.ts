@@ -1,5 +1,4 @@
 /** Finds advertisements that set different values of an attribute for the same BGP update. */
-import { intersects } from '../../collections/sets.ts'
 import type { Family } from '../../ip/index.ts'
 import type { BgpAdvertisement } from '../bgp.ts'
 
@@ -24,7 +23,7 @@ export function attributeConflict(
 ): AttributeConflict | undefined {
   const conflict = differenceOf(a, b)
   if (conflict === undefined || !shareUpdate(a, b, families)) return undefined
-  return (shareNode ?? intersects(a.nodes, b.nodes)) ? conflict : undefined
+  return (shareNode ?? !a.nodes.isDisjointFrom(b.nodes)) ? conflict : undefined
 }
 
 /** Advertisements with the same key never conflict. */
@@ -42,5 +41,5 @@ function differenceOf(a: Preferring, b: Preferring): AttributeConflict | undefin
 
 function shareUpdate(a: Preferring, b: Preferring, families: ReadonlySet<Family>): boolean {
   if ([...families].every(family => a.aggregationLength[family] !== b.aggregationLength[family])) return false
-  return a.peers === 'all' || b.peers === 'all' || intersects(a.peers, b.peers)
+  return a.peers === 'all' || b.peers === 'all' || !a.peers.isDisjointFrom(b.peers)
 }

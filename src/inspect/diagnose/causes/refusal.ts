@@ -1,5 +1,5 @@
 /** Chooses, among the reasons of all nodes against announcing a Service, the one that is the cause. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { EXCLUDE_LABEL } from '../../../core/kubernetes/service.ts'
 import { formatReason, type Reason, type ReasonCode, wordingOf } from '../../../core/reasons/reason.ts'
 import { announcersIn, decisionsOf, isUndecidable, type Protocol, type ServiceSubject } from '../facts.ts'

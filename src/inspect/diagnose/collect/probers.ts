@@ -1,5 +1,5 @@
 import type { BGPPeerResource, NodeResource } from '../../../api/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import type { ClientAttempt, NeighborRequest, ProbeAnswer, ServiceView } from '../../../speaker-api/index.ts'
 import type { Silent } from '../../source/index.ts'
 import type { FrrReport } from '../evidence.ts'

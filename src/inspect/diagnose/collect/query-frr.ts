@@ -11,7 +11,7 @@ import {
   sessionState,
   troubleOf,
 } from '../../../control/speaker/frr/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../../source/index.ts'
 import type { Evidence, FrrReport, FrrSession, Withheld } from '../evidence.ts'

@@ -1,5 +1,5 @@
 /** Follows each test packet from node to node: where was it seen last, and where should it have been seen next? */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import type { Rejection } from '../../../ports/index.ts'
 import type { NextHop, PacketObservation, Series, TraceAnswer } from '../../../speaker-api/index.ts'
 import type { Ending, Hop } from './model.ts'

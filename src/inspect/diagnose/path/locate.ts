@@ -1,5 +1,5 @@
 /** Weighs the observations of all tests: where are packets lost, and does that hold for clients? */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { countOf, crosses, indexOf, type Loss, type Observation, REPEATED, TESTS } from './model.ts'
 
 export interface Located {

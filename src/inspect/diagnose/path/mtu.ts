@@ -1,5 +1,5 @@
 /** The words for a path that loses large packets. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { MTU_ADVICE } from '../causes/advice.ts'
 import type { PathFacts } from '../facts.ts'
 import type { Details } from '../finding.ts'

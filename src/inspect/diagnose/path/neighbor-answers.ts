@@ -1,5 +1,5 @@
 /** Who answered when the nodes asked by ARP or NDP for the addresses of a Service. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import type { NeighborAnswer, ServiceView } from '../../../speaker-api/index.ts'
 import { layer2Nodes, type PathFacts } from '../facts.ts'
 

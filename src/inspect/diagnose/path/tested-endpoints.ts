@@ -1,5 +1,5 @@
 /** The results of the nodes' connections to the endpoints, which help to name the cause of a loss. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { endpointsOf, hasLocalPolicy, type PathFacts } from '../facts.ts'
 import { type Loss, mayEndAt, type Observation } from './model.ts'
 

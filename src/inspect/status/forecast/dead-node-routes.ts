@@ -1,6 +1,6 @@
 /** How long routers keep the routes of a dead node. No option of `highAvailability` shortens that. */
 import { DEFAULT_HOLD_MS, RESTART_SECONDS } from '../../../control/speaker/bgp/index.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { type BfdProfile, bgpPeerOf, type ConfiguredPeer } from '../../../core/config/index.ts'
 import { shortList } from '../../../core/text/words.ts'
 import { settingsOf as bfdSettingsOf } from '../../../protocols/bfd/index.ts'

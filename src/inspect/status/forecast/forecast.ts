@@ -1,5 +1,5 @@
 /** For each Service: which node's loss of power costs it most, and how much. */
-import { groupBy } from '../../../core/collections/sets.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { counted } from '../../../core/text/words.ts'
 import { CONFIGURATION_KINDS } from '../../diagnose/index.ts'
 import { clusterStateOf, type ExplainOptions, withViews } from '../../explain/index.ts'

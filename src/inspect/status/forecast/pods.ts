@@ -1,8 +1,8 @@
 /** Where the ready Pods of each Service are. */
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../../api/index.ts'
 import { serviceRefOf } from '../../../control/shared/dead-nodes/index.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import { memoized, memoizedByName } from '../../../core/collections/memoized.ts'
-import { groupBy } from '../../../core/collections/sets.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { ListOptions } from '../../../ports/index.ts'
 import { type Cluster, type LiveCluster, listKind, tried } from '../../source/index.ts'

@@ -1,7 +1,7 @@
 /** Builds the images of the scenarios, as archives that containerd imports. */
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { KNOWN_MEMORY_FLAGS, START_FLAGS } from '../../../../src/adapters/system/node-flags.ts'
+import { MEMORY_FLAGS, START_FLAGS } from '../../../../src/adapters/system/node-flags.ts'
 import { PLACEHOLDER_REGISTRY } from '../../../../src/core/kubernetes/images.ts'
 import { must } from '../../../../src/lab/index.ts'
 import { areImagesCurrent } from '../../../../tools/image/built.ts'
@@ -47,7 +47,7 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
     // As in the release's own image. Commands such as /return-path look for the bundles there.
     await umoci('insert', image, join(files, dirname(release.bundle)), '/metallb/dist')
     for (const daemon of DAEMONS) {
-      const entrypoint = ['node', ...START_FLAGS, ...KNOWN_MEMORY_FLAGS, '/metallb/dist/metallb.js', daemon]
+      const entrypoint = ['node', ...START_FLAGS, ...MEMORY_FLAGS, '/metallb/dist/metallb.js', daemon]
       const name = `${PLACEHOLDER_REGISTRY}/${daemon}:${release.commit}`
       await umoci('config', image, `--tag=${name}`, ...entrypoint.map(word => `--config.entrypoint=${word}`))
       await addNames(`${layout}:${name}`, [`${REGISTRY}/${daemon}:${release.commit}`])

@@ -1,5 +1,5 @@
 /** The packets of real clients, which the speakers have captured (`--wait-for-client`). */
-import { groupBy } from '../../../../core/collections/sets.ts'
+import { groupBy } from '../../../../core/collections/group-by.ts'
 import { layer2Nodes, type PathFacts } from '../../facts.ts'
 import { type Observation, REPEATED } from '../model.ts'
 

@@ -1,6 +1,6 @@
 /** Problems between the speakers. Each decides for itself, and they agree as long as they see each other. */
 import type { PodResource } from '../../../../api/index.ts'
-import { groupBy } from '../../../../core/collections/sets.ts'
+import { groupBy } from '../../../../core/collections/group-by.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import type { ServiceView, SpeakerView } from '../../../../speaker-api/index.ts'
 import { membersOf } from '../../../explain/index.ts'

@@ -1,5 +1,5 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
-import { groupBy } from '../../../../core/collections/sets.ts'
+import { groupBy } from '../../../../core/collections/group-by.ts'
 import { formatProblem } from '../../../../core/config/index.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../../speaker-api/index.ts'

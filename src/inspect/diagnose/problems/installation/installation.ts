@@ -1,6 +1,6 @@
 /** Problems of the installation as a whole, and of the controller. */
 
-import { groupBy } from '../../../../core/collections/sets.ts'
+import { groupBy } from '../../../../core/collections/group-by.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { seeDocs } from '../../../../core/text/manual.ts'
 import { controllerTrouble, nodeAgentsOf } from '../../../explain/index.ts'

@@ -1,5 +1,5 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
-import { groupBy } from '../../../../core/collections/sets.ts'
+import { groupBy } from '../../../../core/collections/group-by.ts'
 import { shortList } from '../../../../core/text/words.ts'
 import { advertisementOf, poolOf } from '../../causes/advertisements.ts'
 import { LINK_ADVICE } from '../../causes/advice.ts'
