@@ -34,6 +34,7 @@ export async function forwardByEbpf(scene: LabScene, isBroken = false): Promise<
   const source = join(import.meta.dirname, 'service.bpf.c')
   await must([
     CLANG,
+    '-std=c2x', // C23, under the name that clang 14 also knows
     '-O2',
     '--target=bpf',
     `-I/usr/include/${machine()}-linux-gnu`,
