@@ -7,6 +7,10 @@ const PERIOD_US = 100_000
 /** Linux accepts no smaller quota, so a limit below 10m needs a longer period. */
 const MIN_QUOTA_US = 1000
 
+// Kubelet's formulas for the cgroup of a Pod, with cgroup v1 and v2.
+const sharesOf = (millicores: number) => Math.max(2, Math.floor(millicores * 1.024))
+const weightOf = (millicores: number) => 1 + Math.floor(((sharesOf(millicores) - 2) * 9999) / 262_142)
+
 /** Gives processes the CPU settings of a container. */
 export class Cgroup {
   readonly #name: string
@@ -33,11 +37,15 @@ export class Cgroup {
     }
   }
 
-  /** With kubelet's formulas. */
   request(millicores: number): void {
-    const shares = Math.max(2, Math.floor(millicores * 1.024))
-    if (IS_V2) this.#write('cpu.weight', 1 + Math.floor(((shares - 2) * 9999) / 262_142))
-    else this.#write('cpu.shares', shares)
+    if (IS_V2) this.#write('cpu.weight', weightOf(millicores))
+    else this.#write('cpu.shares', sharesOf(millicores))
+  }
+
+  /** With cgroup v1, it sets the shares into which Linux converts the weight of v2. */
+  requestAsInV2(millicores: number): void {
+    if (IS_V2) this.request(millicores)
+    else this.#write('cpu.shares', Math.round((weightOf(millicores) * 1024) / 100))
   }
 
   add(pid: number): void {

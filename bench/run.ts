@@ -16,6 +16,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   plan: 'metallbctl plan and "Try a change" with 300 nodes and 10,000 Services: time, longest pause of the page',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root)',
   'keep-connections': 'keeping connections: time per packet, and CPU time of the idle process (root)',
+  saturated: 'the share of a saturated node for each CPU request, and whether its speaker is taken for dead (root)',
   start: 'from the start of a speaker to its first ARP reply, and its stop, compared with upstream (root)',
   starved: 'BGP sessions that a speaker loses with hardly any CPU time, compared with upstream (root)',
   watch: 'list and watch of 10,000 Services: time, event loop delay, memory',
