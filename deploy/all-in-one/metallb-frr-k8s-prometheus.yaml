@@ -3343,6 +3343,11 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3812,6 +3817,11 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

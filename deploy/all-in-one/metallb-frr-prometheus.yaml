@@ -2422,6 +2422,11 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2534,6 +2539,11 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

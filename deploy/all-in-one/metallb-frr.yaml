@@ -2311,6 +2311,11 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2423,6 +2428,11 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -2501,8 +2501,10 @@ spec:
           successThreshold: 1
           timeoutSeconds: 5
         resources:
+          limits:
+            memory: 2Gi
           requests:
-            cpu: 25m
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2515,7 +2517,6 @@ spec:
           readOnly: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-controller
       securityContext:
         fsGroup: 65534
         runAsNonRoot: true
@@ -2697,8 +2698,10 @@ spec:
             path: /readyz
             port: 17474
         resources:
+          limits:
+            memory: 2Gi
           requests:
-            cpu: 25m
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2710,7 +2713,6 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: return-path
       terminationGracePeriodSeconds: 30
       tolerations:
@@ -2806,8 +2808,10 @@ spec:
           successThreshold: 1
           timeoutSeconds: 5
         resources:
+          limits:
+            memory: 2Gi
           requests:
-            cpu: 25m
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2836,7 +2840,6 @@ spec:
       hostNetwork: true
       nodeSelector:
         kubernetes.io/os: linux
-      priorityClassName: metallb-system-speaker
       serviceAccountName: speaker
       terminationGracePeriodSeconds: 5
       tolerations:

@@ -2379,6 +2379,11 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2485,6 +2490,11 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

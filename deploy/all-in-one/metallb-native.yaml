@@ -2271,6 +2271,11 @@ spec:
           periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2377,6 +2382,11 @@ spec:
           periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            memory: "0"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

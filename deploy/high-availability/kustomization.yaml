@@ -9,9 +9,3 @@ components:
 patches:
   - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }
     path: controller.yaml
-  - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }
-    path: controller-priority.yaml
-  - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=speaker' }
-    path: speaker-priority.yaml
-  - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=return-path' }
-    path: return-path-priority.yaml

@@ -85,6 +85,11 @@ spec:
             periodSeconds: 5
             successThreshold: 1
             timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              memory: '0'
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

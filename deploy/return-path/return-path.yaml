@@ -72,6 +72,11 @@ spec:
               path: /readyz
               port: 17474
               host: 127.0.0.1
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              memory: '0'
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

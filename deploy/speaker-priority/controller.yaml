@@ -11,5 +11,8 @@ spec:
       containers:
         - name: controller
           resources:
+            limits:
+              memory: null
             requests:
               cpu: 25m
+              memory: null

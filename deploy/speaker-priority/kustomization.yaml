@@ -6,3 +6,5 @@ patches:
     path: controller.yaml
   - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=speaker' }
     path: speaker.yaml
+  - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=return-path' }
+    path: return-path.yaml

@@ -11,5 +11,8 @@ spec:
       containers:
         - name: speaker
           resources:
+            limits:
+              memory: null
             requests:
               cpu: 100m
+              memory: null

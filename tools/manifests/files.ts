@@ -61,12 +61,10 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'high-availability/controller.yaml': [
       addedArguments(render('controller', BACKENDS), render('controller', HIGH_AVAILABILITY)),
     ],
-    'high-availability/controller-priority.yaml': [priorityPatch(render('controller', HIGH_AVAILABILITY))],
-    'high-availability/speaker-priority.yaml': [priorityPatch(render('speaker', HIGH_AVAILABILITY))],
-    'high-availability/return-path-priority.yaml': [priorityPatch(render('return-path', HIGH_AVAILABILITY))],
     'speaker-priority/class/class.yaml': render('priority-class', PRIORITY),
     'speaker-priority/controller.yaml': [priorityPatch(render('controller', PRIORITY))],
     'speaker-priority/speaker.yaml': [priorityPatch(render('speaker', PRIORITY))],
+    'speaker-priority/return-path.yaml': [priorityPatch(agentWith(PRIORITY))],
     'networkpolicies/controller.yaml': named(policies, 'controller'),
     'networkpolicies/default-deny.yaml': named(policies, 'default-deny'),
     'networkpolicies/operator.yaml': [operatorPolicy()],

@@ -29,7 +29,13 @@ export function addedArguments(before: readonly Rendered[], after: readonly Rend
 export function priorityPatch(objects: readonly Rendered[]): Fields {
   const { apiVersion, kind, metadata, spec } = workloadIn(objects)
   const { priorityClassName, containers } = spec.template.spec
-  const { name, resources } = containers[0]!
+  const { name, resources: wanted } = containers[0]!
+  const { requests } = wanted as { requests: Fields }
+  // null removes what made the Pod Burstable without a request, and what a LimitRange or a quota could refuse.
+  const resources = {
+    limits: { memory: null },
+    requests: { ...requests, memory: null },
+  }
   return {
     apiVersion,
     kind,

@@ -339,8 +339,8 @@ speaker:
   # The container's capabilities. Add SYS_NICE for a busy node, and NET_BIND_SERVICE to listen on port 179. Not in upstream's chart.
   capabilities: [NET_RAW]
   # With true, speakers get a CPU request of 100m, controllers and node agents one of 25m, and all a PriorityClass, unless you set
-  # your own. If empty, they get them where Helm sees room and no quota. If it cannot see the cluster, they get them only with
-  # highAvailability. Not in upstream's chart.
+  # your own. If empty, they get them where Helm sees room, and otherwise a memory limit of 2Gi with requests of 0. With false,
+  # they get nothing. Not in upstream's chart.
   prioritize:
   # The container's requests and limits.
   resources: {}

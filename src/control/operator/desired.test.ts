@@ -72,7 +72,8 @@ const CASES: [name: string, MetalLBSpec, changes: object, Partial<OperatorSettin
     'the resources and the affinity of the speakers',
     { speakerConfig: { resources: RESOURCES, affinity: AFFINITY } },
     {
-      [`${SPEAKER}/resources`]: RESOURCES,
+      [`${SPEAKER}/resources/limits/memory`]: RESOURCES.limits.memory,
+      [`${SPEAKER}/resources/requests`]: 'removed',
       '/speaker/spec/affinity': AFFINITY,
       '/frr-k8s-daemon/spec/affinity': AFFINITY,
       '/frr-k8s-daemon/spec/nodeSelector': { 'kubernetes.io/os': 'linux' },
@@ -82,7 +83,8 @@ const CASES: [name: string, MetalLBSpec, changes: object, Partial<OperatorSettin
     'the settings of the controller',
     { controllerConfig: { resources: RESOURCES, priorityClassName: 'high', annotations: { team: 'network' } } },
     {
-      [`${CONTROLLER}/resources`]: RESOURCES,
+      [`${CONTROLLER}/resources/limits/memory`]: RESOURCES.limits.memory,
+      [`${CONTROLLER}/resources/requests`]: 'removed',
       '/controller/spec/priorityClassName': 'high',
       '/controller/metadata/annotations/team': 'network',
     },

@@ -4,6 +4,9 @@ export { withModeChange } from './mode-change.ts'
 export { Operator, type OperatorOptions } from './operator.ts'
 export {
   CONTROLLER_CLASS,
+  CPU_REQUESTS,
+  hasDefaultResources,
+  hasResources,
   POD_POLICIES,
   SMALL_CPU_REQUEST,
   SPEAKER_CLASS,

@@ -75,10 +75,11 @@ export function proposeObjects(
     values,
     formerValues: isSwitch ? undefined : installedValues,
     pullSecret: options.wantsPullSecret ? PULL_SECRET : undefined,
+    hasPolicies: POD_POLICIES.some(type => ofType(type, state.others).length > 0),
   }
   const manifestsWith = (images: DeployedImages, withoutPriority: readonly string[]) =>
     manifestsFor(product, running, { ...additions, images, withoutPriority })
-  const { withoutPriority, findings } = choosePriorities(state, manifestsWith(images, []))
+  const { withoutPriority, findings } = choosePriorities(state, manifestsWith(images, []), additions.hasPolicies)
   return {
     way: 'manifests',
     verb: isSwitch ? 'take over' : 'upgrade',
@@ -92,10 +93,9 @@ export function proposeObjects(
 }
 
 /** Our CPU request and class are left out where they would evict a Pod, or the namespace could refuse them. */
-function choosePriorities(state: ClusterState, objects: readonly KubeObject[]) {
+function choosePriorities(state: ClusterState, objects: readonly KubeObject[], hasPolicies: boolean) {
   const workloads = objects.filter(isWorkload)
-  if (POD_POLICIES.some(type => ofType(type, state.others).length > 0))
-    return { withoutPriority: workloads.map(({ metadata }) => metadata.name), findings: [] }
+  if (hasPolicies) return { withoutPriority: workloads.map(({ metadata }) => metadata.name), findings: [] }
   const shortages = shortagesOf(
     state,
     workloads.map(workload => ({ workload, pod: podOf(workload) })),

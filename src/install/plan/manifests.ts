@@ -1,5 +1,5 @@
 /** Our manifests, with the images of this run and the settings that the user has given the running workloads. */
-import { SMALL_CPU_REQUEST, withClassAndRequest } from '../../control/operator/index.ts'
+import { CPU_REQUESTS, hasResources, withClassAndRequest } from '../../control/operator/index.ts'
 import { PLACEHOLDER_REGISTRY } from '../../core/kubernetes/images.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import { settingOf } from '../../inspect/source/index.ts'
@@ -22,6 +22,8 @@ interface Additions {
   readonly pullSecret: string | undefined
   /** The names of the workloads that get no CPU request and no PriorityClass from us. */
   readonly withoutPriority: readonly string[]
+  /** The namespace has a LimitRange or a ResourceQuota, which could refuse any resources that we add. */
+  readonly hasPolicies: boolean
 }
 
 /** Applying other manifests removes this label again, and the annotation too. */
@@ -71,7 +73,8 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
     const { name } = ours.metadata
     const live = counterpartOf(ours, running)
     const getsNoPriority = additions.withoutPriority.includes(name) || (!isSwitch && keepsPriority(live, running))
-    const cpu = getsNoPriority ? undefined : SMALL_CPU_REQUEST
+    const cpu = getsNoPriority ? undefined : CPU_REQUESTS[name]
+    const burstable = resourcesOf(ours)
     // A new agent runs where the speakers do.
     keepPlacement(ours, live ?? running.main)
     if (live) keepSettings(ours, live)
@@ -81,6 +84,7 @@ export function manifestsFor(product: Product, running: Running, additions: Addi
     ours.metadata.labels = { ...ours.metadata.labels, [OWNER.label]: OWNER.value }
     setImages(ours, additions.images, additions.pullSecret)
     const container = ours.spec.template.spec.containers.find(one => one.name === name)!
+    if (!hasResources(container) && !additions.hasPolicies) container.resources = burstable
     container.args = withExtraFlags(container.args!, formerExtras.args[name], extras.args[name])
     if (name === 'speaker' || name === 'controller') container.args = withFlags(container.args, values[name]?.flags)
   }

@@ -18,6 +18,9 @@ export const SETTINGS: OperatorSettings = {
   tls: {},
 }
 
+/** What the manifests give the containers of our programs. */
+export const BURSTABLE = { limits: { memory: '2Gi' }, requests: { memory: '0' } }
+
 const named = (name: string, app = 'metallb') => ({ name, namespace: 'metallb-system', labels: { app } })
 
 function workload(kind: string, metadata: KubeObject['metadata'], pod: object): KubeObject {
@@ -28,8 +31,19 @@ function workload(kind: string, metadata: KubeObject['metadata'], pod: object): 
 function flavour(backend: BgpBackend): KubeObject[] {
   const args = ['--port=9120', '--log-level=info']
   const env = [{ name: 'METALLB_BGP_TYPE', value: backend }]
-  const speaker = { name: 'speaker', image: 'placeholder.invalid/metallb-ts/speaker:1', args, env }
-  const controller = { name: 'controller', image: 'placeholder.invalid/metallb-ts/controller:1', args }
+  const speaker = {
+    name: 'speaker',
+    image: 'placeholder.invalid/metallb-ts/speaker:1',
+    args,
+    env,
+    resources: BURSTABLE,
+  }
+  const controller = {
+    name: 'controller',
+    image: 'placeholder.invalid/metallb-ts/controller:1',
+    args,
+    resources: BURSTABLE,
+  }
   const webhooks = [{ clientConfig: { service: { namespace: 'metallb-system', name: 'webhook' } } }]
   return [
     object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', { name: 'webhooks' }, { webhooks }),
@@ -47,7 +61,7 @@ const FRR_K8S = workload('DaemonSet', named('frr-k8s-daemon', 'frr-k8s'), {
   ],
 })
 
-const AGENT = { name: 'return-path', image: 'placeholder.invalid/metallb-ts/speaker:1' }
+const AGENT = { name: 'return-path', image: 'placeholder.invalid/metallb-ts/speaker:1', resources: BURSTABLE }
 
 export const FLAVOURS: Flavours = {
   native: flavour('native'),

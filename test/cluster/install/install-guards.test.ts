@@ -136,6 +136,7 @@ describe("upstream's manifests", needsUpstream(), () => {
     assert.match(output, /^warning: DaemonSet speaker loses these settings:\n {2}terminationGracePeriodSeconds=7\n\S/m)
     assert.equal(await isFillerThere(), true)
     assert.deepEqual(await requests(), [])
+    assert.doesNotMatch(await kubectl('get', 'pods', '-o', 'jsonpath={.items[*].status.qosClass}'), /BestEffort/)
 
     await kubectl('patch', 'deployment/controller', '--patch={"spec":{"minReadySeconds":3}}')
     const second = await mustDeploy(t)

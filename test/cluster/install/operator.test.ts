@@ -46,9 +46,9 @@ describe('the operator', () => {
     assert.equal(await workloads(), WITH_FRR_K8S)
   })
 
-  test('gives new speakers a priority and a CPU request', async () => {
+  test('makes new speakers Burstable, without a priority', async () => {
     const path = 'jsonpath={.items[0].spec.priority} {.items[0].status.qosClass}'
-    assert.equal(await kubectl('get', 'pods', '-l', 'component=speaker', '-o', path), '1000000000 Burstable')
+    assert.equal(await kubectl('get', 'pods', '-l', 'component=speaker', '-o', path), '0 Burstable')
   })
 
   test('does not replace a newer release unasked, although its own CRDs hide the newer field', async () => {

@@ -1,6 +1,6 @@
 /**
- * Installations and upgrades on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending, and neither a
- * plain installation nor an update of the controllers may evict another Pod.
+ * Installations and upgrades on a node whose CPUs are all requested. No Pod of MetalLB may stay Pending, and none may
+ * evict another Pod unless a request was asked for.
  */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { afterEach, beforeEach, test } from 'node:test'
 import { CHART } from '../../framework/deploy/helm.ts'
 import { parseManifests } from '../../framework/deploy/manifests.ts'
 import { apply, emptyCluster, kubectl, NAMESPACE, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
-import { installedByOperator, metallbResource } from '../../framework/kubernetes/installation.ts'
+import { applyComponent, installedByOperator, metallbResource } from '../../framework/kubernetes/installation.ts'
 import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
 import { fillNode, isFillerThere, removeFiller, requests } from '../shared/full-node.ts'
 import { helmOf } from '../shared/helm-switch.ts'
@@ -19,45 +19,64 @@ const MANIFESTS = 'deploy/all-in-one/metallb-native-high-availability.yaml'
 beforeEach(emptyCluster)
 afterEach(removeFiller)
 
-const PLAIN_INSTALLATIONS = {
-  'the manifests': () => kubectl('apply', '-k', 'deploy'),
-  'helm template': async () => {
-    await kubectl('create', 'namespace', NAMESPACE)
-    await shell(`helm template metallb ${CHART} -n ${NAMESPACE} --set frrk8s.enabled=false | kubectl apply -f -`)
-  },
-  'the operator': async () => {
-    await kubectl('apply', '-k', 'deploy/operator')
-    await apply(metallbResource())
-    await installedByOperator()
-  },
+async function applyTemplate(values: string): Promise<void> {
+  await kubectl('create', 'namespace', NAMESPACE)
+  await shell(`helm template metallb ${CHART} -n ${NAMESPACE} --set ${values} | kubectl apply -f -`)
 }
 
-for (const [tool, install] of Object.entries(PLAIN_INSTALLATIONS))
-  test(`a plain installation by ${tool} evicts no Pod from a node with 10m of CPU left`, async () => {
-    await fillNode(10)
+async function applyOperator(): Promise<void> {
+  await kubectl('apply', '-k', 'deploy/operator')
+  await apply(metallbResource())
+  await installedByOperator()
+}
+
+/** The classes of service of the daemons' Pods, each once. */
+async function qosClasses(): Promise<string[]> {
+  const path = 'jsonpath={.items[*].status.qosClass}'
+  const classes = await kubectl('get', 'pods', '--selector=component!=operator', '-o', path)
+  return [...new Set(classes.split(' '))]
+}
+
+const INSTALLATIONS = {
+  'the manifests': () => kubectl('apply', '-k', 'deploy'),
+  'the manifests of high availability': () => kubectl('apply', '-f', MANIFESTS),
+  'helm template': () => applyTemplate('frrk8s.enabled=false'),
+  'helm template with high availability': () => applyTemplate('frrk8s.enabled=false,highAvailability=true'),
+  'the operator': applyOperator,
+}
+
+for (const [tool, install] of Object.entries(INSTALLATIONS))
+  test(`the Pods of ${tool} are Burstable, and evict nobody`, async () => {
+    await fillNode()
     await install()
     await rolledOut()
+    assert.deepEqual(await qosClasses(), ['Burstable'])
     assert.equal(await isFillerThere(), true)
   })
 
-test('the manifests of high availability add the requests, and the Pod of the user makes room', async () => {
-  const former = parseManifests(readFileSync(MANIFESTS, 'utf8'))
-  for (const pod of former.flatMap(({ spec }) => spec?.template?.spec ?? [])) {
-    Object.assign(pod, { priorityClassName: undefined })
-    Object.assign(pod.containers[0]!, { resources: undefined })
+test('an upgrade of the manifests gives up the requests and classes of 0.9.0, and a rollback regains them', async () => {
+  const objects = parseManifests(readFileSync(MANIFESTS, 'utf8'))
+  for (const pod of objects.flatMap(({ spec }) => spec?.template?.spec ?? [])) {
+    const isController = pod.containers[0]!.name === 'controller'
+    Object.assign(pod, { priorityClassName: `metallb-system-${isController ? 'controller' : 'speaker'}` })
+    Object.assign(pod.containers[0]!, { resources: { requests: { cpu: '25m' } } })
   }
-  await apply(former.map(object => JSON.stringify(object)).join('\n---\n'))
+  const former = objects.map(object => JSON.stringify(object)).join('\n---\n')
+  await apply(former)
   await rolledOut()
   await fillNode()
   await kubectl('apply', '-f', MANIFESTS)
   await rolledOut()
+  assert.deepEqual(await requests(), [])
+  await apply(former)
+  await rolledOut()
   assert.deepEqual(await requests(), ['25m', '25m', '25m', '25m'])
-  assert.equal(await isFillerThere(), false)
+  assert.equal(await isFillerThere(), true)
 })
 
-test('an update of the manifests replaces both controllers, and the Pod of the user stays', async () => {
-  await kubectl('apply', '-f', MANIFESTS)
-  await rolledOut()
+test('an update of the manifests replaces two controllers with requests, and the Pod of the user stays', async () => {
+  await applyComponent('high-availability', 'speaker-priority')
+  assert.deepEqual(await requests(), ['100m', '25m', '25m', '25m'])
   await fillNode()
   await kubectl('rollout', 'restart', 'deployment/controller')
   await rolledOut()
@@ -79,6 +98,7 @@ test('Helm adds the requests only if there is room, and a later update of one co
   await fillNode()
   await upgrade()
   assert.deepEqual(await requests(), [])
+  assert.deepEqual(await qosClasses(), ['Burstable'])
   assert.equal(await isFillerThere(), true)
 
   await kubectl('delete', 'pod/filler', '--namespace=default')

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { daemonSets, deployments } from '../../../src/api/index.ts'
 import { run } from '../../../src/lab/index.ts'
-import { CHART } from '../../framework/deploy/helm.ts'
+import { CHART, render } from '../../framework/deploy/helm.ts'
 import { apply, kube, kubectl, metallbctl, NAMESPACE as namespace } from '../../framework/kubernetes/cluster.ts'
 import { FRR_CONFIGURATION, helmOf, POOL, withoutPods } from '../shared/helm-switch.ts'
 import { addField, store } from '../shared/newer-release.ts'
@@ -56,6 +56,7 @@ describe('the priority of speakers', () => {
   const { succeeds } = helmOf(4)
   const CLASS = 'metallb-system-metallb-speaker'
   const REQUEST = { requests: { cpu: '100m' } }
+  const BURSTABLE = { limits: { memory: '2Gi' }, requests: { memory: '0' } }
   const OFF = 'speaker.prioritize=false'
 
   const upgrade = (...values: string[]) =>
@@ -64,7 +65,7 @@ describe('the priority of speakers', () => {
     JSON.stringify({ apiVersion: 'v1', kind, metadata: { namespace, name }, spec })
 
   /** The class and the resources of a speaker, or why the API server refuses its Pod. */
-  async function speaker(): Promise<unknown> {
+  async function speaker(): Promise<unknown[] | string> {
     const { spec } = (await kube.get(daemonSets, { namespace, name: 'metallb-speaker' })).spec.template
     const input = manifest('Pod', spec, 'speaker')
     const { code, stderr } = await run(['kubectl', 'create', '--dry-run=server', '-f', '-'], { input })
@@ -75,6 +76,9 @@ describe('the priority of speakers', () => {
     const { spec } = await kube.get(deployments, { namespace, name: 'metallb-controller' })
     return spec.template.spec.containers[0]!.resources
   }
+
+  const addLimitRange = (limits: object) =>
+    apply(manifest('LimitRange', { limits: [{ type: 'Container', ...limits }] }))
 
   async function addQuota(spec: object): Promise<void> {
     await apply(manifest('ResourceQuota', spec))
@@ -104,12 +108,54 @@ describe('the priority of speakers', () => {
   })
 
   test('a LimitRange that would refuse the request keeps it away', async () => {
-    await apply(manifest('LimitRange', { limits: [{ type: 'Container', default: { cpu: '50m' } }] }))
+    await addLimitRange({ default: { cpu: '50m' } })
     await upgrade()
     assert.deepEqual(await speaker(), [CLASS, {}])
     assert.deepEqual(await controllerResources(), {})
     await upgrade('speaker.prioritize=true')
     assert.match(String(await speaker()), /less than or equal to cpu limit/)
+  })
+
+  const POLICIES = {
+    'a maximum': () => addLimitRange({ max: { memory: '1Gi' } }),
+    'a minimum': () => addLimitRange({ min: { memory: '16Mi' } }),
+    'a ratio': () => addLimitRange({ default: { memory: '256Mi' }, maxLimitRequestRatio: { memory: 2 } }),
+    'a quota on memory limits': async () => {
+      await addLimitRange({ default: { memory: '256Mi' } })
+      await addQuota({ hard: { 'limits.memory': '1Gi' } })
+    },
+    'a quota on all but BestEffort': () => addQuota({ hard: { pods: '0' }, scopes: ['NotBestEffort'] }),
+  }
+
+  /** Applies the speakers as Argo CD does, whose Helm cannot see the cluster. */
+  async function applyTemplate(values: object): Promise<void> {
+    const objects = await render({ frrk8s: { enabled: false }, speaker: values })
+    for (const object of objects.filter(({ kind }) => kind === 'ServiceAccount' || kind === 'DaemonSet'))
+      await apply(JSON.stringify(object))
+  }
+
+  for (const [policy, add] of Object.entries(POLICIES)) {
+    test(`beside ${policy}, Helm adds no resources`, async () => {
+      await add()
+      await upgrade()
+      assert.deepEqual((await speaker())[1], {})
+      assert.deepEqual(await controllerResources(), {})
+    })
+
+    test(`beside ${policy}, helm template needs ${OFF}`, async () => {
+      await add()
+      await applyTemplate({})
+      assert.match(String(await speaker()), /is forbidden/)
+      await applyTemplate({ prioritize: false })
+      assert.deepEqual(await speaker(), [undefined, {}])
+    })
+  }
+
+  test('the Pods of helm template pass defaults, bounds for CPU and a quota on BestEffort', async () => {
+    await addLimitRange({ default: { memory: '256Mi' }, min: { cpu: '10m' }, max: { cpu: '1' } })
+    await addQuota({ hard: { pods: '0' }, scopes: ['BestEffort'] })
+    await applyTemplate({})
+    assert.deepEqual(await speaker(), [undefined, BURSTABLE])
   })
 
   test('no Pod of a full node is evicted for the request', async () => {
@@ -123,7 +169,9 @@ describe('the priority of speakers', () => {
     }))
     await apply(manifest('Pod', { nodeName: 'node1', terminationGracePeriodSeconds: 0, containers }))
     assert.match(await upgrade(), /no CPU request, because node node1 has no room/)
-    assert.deepEqual(await speaker(), [CLASS, {}])
+    assert.deepEqual(await speaker(), [CLASS, BURSTABLE])
+    await upgrade('speaker.resources.limits.memory=1Gi')
+    assert.deepEqual(await speaker(), [CLASS, { limits: { memory: '1Gi' } }])
     await kubectl('delete', 'pod/own')
     await upgrade()
     assert.deepEqual(await speaker(), [CLASS, REQUEST])
@@ -136,8 +184,9 @@ describe('the priority of speakers', () => {
     await upgrade('speaker.resources.limits.cpu=50m', 'controller.resources.limits.cpu=10m')
     assert.deepEqual(await controllerResources(), { limits: { cpu: '10m' } })
     assert.deepEqual(await speaker(), [CLASS, { limits: { cpu: '50m' } }])
+    await upgrade(OFF)
     await upgrade('speaker.priorityClassName=system-node-critical')
-    assert.deepEqual(await speaker(), ['system-node-critical', {}])
+    assert.deepEqual(await speaker(), ['system-node-critical', BURSTABLE])
     await upgrade(OFF)
     await kubectl('set', 'resources', 'daemonset/metallb-speaker', '--limits=cpu=50m')
     await upgrade()

@@ -15,12 +15,14 @@ import { defaultSettings, setArgs } from '../../../src/install/values.ts'
 import { needsUpstream, readUpstream } from '../../framework/upstream-files.ts'
 
 const WORKLOADS = ['controller', 'speaker', 'return-path']
+const BURSTABLE = { limits: { memory: '2Gi' }, requests: { memory: '0' } }
 const product = productOf()
 const ADDITIONS = {
   images: { registry: 'example.com:5000', tag: '1-deploy.abc' },
   values: {},
   pullSecret: 'login',
   withoutPriority: [],
+  hasPolicies: false,
 }
 
 function objectsFor(running: Running, additions: Omit<Parameters<typeof manifestsFor>[2], 'formerValues'>) {
@@ -111,12 +113,12 @@ describe("upstream's installations", needsUpstream(), () => {
     assert.equal(obstacleIn(product, running), 'DaemonSet speaker has the container proxy')
   })
 
-  test('Pods get a CPU request and our class, unless they have CPU settings or the namespace could refuse them', () => {
+  test('Pods get a request and our class, without room are only Burstable, and beside a policy get nothing', () => {
     const running = upstream('metallb-native.yaml')
     const limited = { limits: { cpu: '10m' } }
     Object.assign(running.main.spec.template.spec.containers[0]!, { resources: limited })
-    const settingsWith = (withoutPriority: string[]) =>
-      objectsFor(running, { ...ADDITIONS, values: { highAvailability: true }, withoutPriority })
+    const settingsWith = (withoutPriority: string[], hasPolicies = false) =>
+      objectsFor(running, { ...ADDITIONS, values: { highAvailability: true }, withoutPriority, hasPolicies })
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     const [className, request] = ['metallb-system-speaker', { requests: { cpu: '25m' } }]
@@ -126,6 +128,11 @@ describe("upstream's installations", needsUpstream(), () => {
       [className, request],
     ])
     assert.deepEqual(settingsWith(WORKLOADS), [
+      [undefined, BURSTABLE],
+      [undefined, limited],
+      [undefined, BURSTABLE],
+    ])
+    assert.deepEqual(settingsWith(WORKLOADS, true), [
       [undefined, undefined],
       [undefined, limited],
       [undefined, undefined],
@@ -140,12 +147,12 @@ describe("upstream's installations", needsUpstream(), () => {
         .filter(isWorkload)
         .map(({ spec: { template } }) => [template.spec.priorityClassName, template.spec.containers[0]!.resources])
     }
-    const ours = ['controller', 'speaker', 'speaker'].map(name => [
-      `metallb-system-${name}`,
-      { requests: { cpu: '25m' } },
+    assert.deepEqual(settingsAfter(true), Array(3).fill([undefined, BURSTABLE]))
+    assert.deepEqual(settingsAfter(false), [
+      ['metallb-system-controller', { requests: { cpu: '25m' } }],
+      ['metallb-system-speaker', { requests: { cpu: '100m' } }],
+      ['metallb-system-speaker', { requests: { cpu: '25m' } }],
     ])
-    assert.deepEqual(settingsAfter(true), Array(3).fill([undefined, undefined]))
-    assert.deepEqual(settingsAfter(false), ours)
   })
 
   test('high availability is added to manifests of any mode, stays in later runs, and can be turned off', () => {

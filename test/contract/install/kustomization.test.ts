@@ -122,12 +122,24 @@ describe("a kustomization with upstream's manifests", needsUpstream(), () => {
     assert.deepEqual(podOf('speaker', edited).nodeSelector, { rack: 'one', 'kubernetes.io/os': 'linux' })
   })
 
-  test('beside a quota, our file has no requests and no priority classes', async () => {
+  test('beside a quota, our file has no resources and no priority classes', async () => {
     const repository = new Repository('native', '0.15.2')
     await repository.follow('--switch', [
       { kind: 'ResourceQuota', metadata: { name: 'a', namespace: 'metallb-system' } },
     ])
-    assert.doesNotMatch(JSON.stringify((await repository.render()).filter(isWorkload)), /priorityClassName|"cpu"/)
+    assert.doesNotMatch(
+      JSON.stringify((await repository.render()).filter(isWorkload)),
+      /priorityClassName|"cpu"|"memory"/,
+    )
+  })
+
+  test("a speaker's request of 25m from an earlier file is not raised, because nobody has looked for room", async () => {
+    const repository = new Repository('native', '0.15.2')
+    await repository.follow()
+    repository.write('metallb-ts.yaml', repository.read('metallb-ts.yaml').replace('cpu: 100m', 'cpu: 25m'))
+    await repository.follow('--switch --images mirror.example.com')
+    const [speaker] = podOf('speaker', await repository.render()).containers
+    assert.deepEqual(speaker!.resources, { requests: { cpu: '25m' } })
   })
 
   test('later runs change only our file, which keeps the options, the requests and the pull secret', async () => {

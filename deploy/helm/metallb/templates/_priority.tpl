@@ -1,15 +1,21 @@
 {{/*
-Pods without a CPU request lose the processor first on a busy node: speakers are taken for dead, and liveness probes fail. So
-speakers, controllers and node agents get a request, and with it a PriorityClass, so that none stays Pending on a full node.
-Where Helm sees the cluster, it adds only what will still be admitted, and will evict nothing. Where it does not, as in
-`helm template`, it adds them only for high availability, whose short timers depend on them.
+A Pod without any request or limit is BestEffort, and loses the processor first on a busy node: speakers are taken for dead, and
+liveness probes fail. So where Helm sees room, speakers, controllers and node agents get a CPU request, and with it a PriorityClass,
+so that none stays Pending when a node fills up. Elsewhere a request could evict a Pod, so they only become Burstable.
+Where Helm sees the cluster, it adds only what will still be admitted.
 
 Controllers have a class of their own, which never preempts. A Deployment creates a new Pod while the old one still has its
 room, so on a full node each update would evict another Pod. With this class the new Pod waits, and is first in line for that room.
 */}}
 
-{{/* In millicores. It is also the speaker's request if nobody has looked for room. */}}
-{{- define "metallb.priority.smallRequest" }}25{{ end }}
+{{/*
+The resources that make a Pod Burstable and ask for no room. The limit is four times the largest one of the sizing table, and
+Node.js allows its heap half of it. Without the request of 0, Kubernetes would request the whole limit. The request for CPU is 0
+by its absence, so that the default of a LimitRange still applies.
+*/}}
+{{- define "metallb.priority.burstable" -}}
+{"limits":{"memory":"2Gi"},"requests":{"memory":"0"}}
+{{- end }}
 
 {{/* (list . "speaker") */}}
 {{- define "metallb.priority.className" -}}
@@ -17,8 +23,8 @@ room, so on a full node each update would evict another Pod. With this class the
 {{- end }}
 
 {{/*
-The decision, as JSON. For each component: `class` and `cpu` if the chart adds them, and the `obstacle` to the request. For a single
-controller also `noSurge`. The first call stores it in the values, so that the notes tell of the same decision.
+The decision, as JSON. For each component: `class`, `cpu` and `burstable` if the chart adds them, and the `obstacle` to the request.
+For a single controller also `noSurge`. The first call stores it in the values, so that the notes tell of the same decision.
 */}}
 {{- define "metallb.priority" -}}
 {{- if not (hasKey .Values "_priority") }}
@@ -46,15 +52,18 @@ priorityClassName: {{ . }}
 {{/* (list . "speaker" $ownResources). Those of its container, as JSON. */}}
 {{- define "metallb.priority.resources" -}}
 {{- $resources := deepCopy (last . | default dict) }}
-{{- with dig (index . 1) "cpu" "" (include "metallb.priority" (first .) | fromJson) }}
-{{- $resources = merge $resources (dict "requests" (dict "cpu" .)) }}
+{{- $added := get (include "metallb.priority" (first .) | fromJson) (index . 1) }}
+{{- if $added.cpu }}
+{{- $resources = merge $resources (dict "requests" (dict "cpu" $added.cpu)) }}
+{{- else if $added.burstable }}
+{{- $resources = include "metallb.priority.burstable" . | fromJson }}
 {{- end }}
 {{- toJson $resources }}
 {{- end }}
 
 {{/* In the order in which they get the room of a node. */}}
 {{- define "metallb.priority.workloads" -}}
-{{- $small := include "metallb.priority.smallRequest" . }}
+{{- $small := 25 }}
 {{- if .Values.speaker.enabled }}
 - component: speaker
   kind: DaemonSet
@@ -86,7 +95,6 @@ priorityClassName: {{ . }}
 {{- define "metallb.priority.decide" -}}
 {{- $root := first . }}
 {{- $workload := index . 1 }}
-{{- $smallRequest := print (include "metallb.priority.smallRequest" .) "m" }}
 {{- $added := dict }}
 {{- if not $workload.own.priorityClassName }}
 {{- $_ := set $added "class" (include "metallb.priority.className" (list $root $workload.class)) }}
@@ -109,21 +117,36 @@ priorityClassName: {{ . }}
 {{- if $obstacle }}{{ $_ := unset $added "class" }}{{ end }}
 {{- end }}
 {{- if $added.cpu }}
-{{- if has $request (list $added.cpu $smallRequest) }}
-{{- $_ := set $added "cpu" $request }}
+{{- if eq $request $added.cpu }}
 {{- with include "metallb.priority.updateObstacle" . }}
 {{- $added = set (omit $added "cpu") "obstacle" . }}
 {{- end }}
-{{- else if not (or $obstacle (include "metallb.seesCluster" .)) }}
-{{- $_ := set $added "cpu" $smallRequest }}
 {{- else }}
 {{- with or $obstacle (include "metallb.priority.requestObstacle" (append . $resources)) }}
 {{- $added = set (omit $added "cpu") "obstacle" . }}
 {{- end }}
 {{- end }}
 {{- end }}
+{{- if not (or $added.cpu $workload.own.resources) }}
+{{- $_ := set $added "burstable" (include "metallb.priority.mayBeBurstable" (list $root $workload $resources)) }}
+{{- end }}
 {{- end }}
 {{- toJson $added }}
+{{- end }}
+
+{{/*
+(list . $workload $runningResources). Not empty if the Pods are Burstable by this chart already, or may become so. They must have
+no resources from kubectl, and the namespace no LimitRange or quota, which could refuse the limit or the request of 0.
+*/}}
+{{- define "metallb.priority.mayBeBurstable" -}}
+{{- $root := first . }}
+{{- $running := last . }}
+{{- $ourRequest := dict "requests" (dict "cpu" (print (index . 1).millicores "m")) }}
+{{- if eq (toJson $running) (include "metallb.priority.burstable" .) -}}
+true
+{{- else if and $root.Values.rbac.create (or (not $running) (deepEqual $running $ourRequest)) }}
+{{- if not (include "metallb.priority.anyPolicy" $root) }}true{{ end }}
+{{- end }}
 {{- end }}
 
 {{/*
@@ -154,7 +177,7 @@ true
 {{- else if (last .).cpu }}
 {{- $mayLook := and $root.Values.rbac.create (not (kindIs "bool" $root.Values.speaker.prioritize)) }}
 {{- $onePod := dict "millicores" $workload.millicores "podsOnNode" 1 }}
-{{- if or (not $mayLook) (not (include "metallb.seesCluster" .)) (include "metallb.priority.takeRoom" (list $onePod (index . 2))) -}}
+{{- if or (not $mayLook) (include "metallb.priority.takeRoom" (list $onePod (index . 2))) -}}
 true
 {{- end }}
 {{- end }}
@@ -173,14 +196,14 @@ they have another priority class
 Helm may lack the permission to look at the cluster (rbac.create is false)
 {{- else if include "metallb.priority.policy" (list $root "ResourceQuota") -}}
 the namespace has a ResourceQuota
-{{- else if not (include "metallb.seesCluster" .) }}
-{{- if not (include "metallb.highAvailability" $root) }}Helm cannot see whether the nodes have room{{ end }}
+{{- else if not (include "metallb.seesCluster" .) -}}
+Helm cannot see whether the nodes have room
 {{- else if eq $workload.kind "DaemonSet" }}
 {{- $room := index . 2 }}
 {{- include "metallb.priority.readRoom" $room }}
 {{- if $room.crowdedNode -}}
 node {{ $room.crowdedNode }} is at or near its limit of Pods
-{{- else if and $room.isUnknown (not (include "metallb.highAvailability" $root)) -}}
+{{- else if $room.isUnknown -}}
 the cluster is too large to check its nodes for room
 {{- end }}
 {{- end }}
@@ -191,11 +214,12 @@ the cluster is too large to check its nodes for room
 {{- if contains `"cpu"` (toJson (last .)) -}}
 the running {{ (index . 1).kind }} has CPU settings of its own
 {{- else -}}
-{{ or
-  (include "metallb.priority.policy" (list (first .) "ResourceQuota"))
-  (include "metallb.priority.policy" (list (first .) "LimitRange"))
-  (include "metallb.priority.takeRoom" (slice . 1 3)) }}
+{{ or (include "metallb.priority.anyPolicy" (first .)) (include "metallb.priority.takeRoom" (slice . 1 3)) }}
 {{- end }}
+{{- end }}
+
+{{- define "metallb.priority.anyPolicy" -}}
+{{ or (include "metallb.priority.policy" (list . "ResourceQuota")) (include "metallb.priority.policy" (list . "LimitRange")) }}
 {{- end }}
 
 {{/* (list . "LimitRange") */}}

@@ -1,4 +1,5 @@
 /** The lines that move an installation to our chart, or to its new version. */
+import { hasResources } from '../../../control/operator/index.ts'
 import { isFields } from '../../../core/collections/fields.ts'
 import { containerOf } from '../../../inspect/source/index.ts'
 import { type DeployedImages, IMAGES, NO_REGISTRY } from '../../images.ts'
@@ -58,7 +59,10 @@ export function chartChangeLines(
   return present ? lines : [...lines, unread]
 }
 
-/** A chart that sees the cluster adds the requests that fit. The trial has seen it for a tool that does not. */
+/**
+ * A chart that sees the cluster adds what fits. The trial has seen it for a tool that does not. Without the value, that
+ * tool's Pods are Burstable, which a LimitRange or a quota could refuse.
+ */
 function prioritySettings({ situation, trial }: Observation): Setting[] {
   const seesCluster = situation.release !== undefined || situation.manager!.tool === 'Flux'
   const ours = trial.objects
@@ -69,5 +73,7 @@ function prioritySettings({ situation, trial }: Observation): Setting[] {
     const { requests, limits } = containerOf(podOf(workload))?.resources ?? {}
     return Boolean((requests?.cpu ?? limits?.cpu) !== undefined && workload.spec.template.spec.priorityClassName)
   })
-  return [['speaker.prioritize', haveRequests]]
+  if (haveRequests) return [['speaker.prioritize', true]]
+  const mayBeBurstable = ours.every(workload => hasResources(containerOf(podOf(workload))))
+  return mayBeBurstable ? [] : [['speaker.prioritize', false]]
 }

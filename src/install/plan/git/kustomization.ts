@@ -1,6 +1,8 @@
 /** The file that takes the place of upstream's manifests, and the lines that put it there. The user's patches stay. */
 import {
   CONTROLLER_CLASS,
+  CPU_REQUESTS,
+  hasDefaultResources,
   SMALL_CPU_REQUEST,
   SPEAKER_CLASS,
   withClassAndRequest,
@@ -39,9 +41,17 @@ export function fileObjects(product: Product, running: Running, change: Manifest
     }
     // The plan has chosen our class only where the nodes have room for the request.
     const hasOurClass = [CONTROLLER_CLASS, SPEAKER_CLASS].includes(priorityClassName)
-    const hasRequest = hasOurClass && containerOf(podOf(patched))?.resources?.requests?.cpu !== undefined
-    const own = hasOurClass || name === AGENT ? { priorityClassName } : {}
-    ours.spec.template = withClassAndRequest(ours.spec.template, name, own, hasRequest ? SMALL_CPU_REQUEST : undefined)
+    const planned = containerOf(podOf(patched))
+    const { requests } = planned?.resources ?? {}
+    // The file of an earlier release gave speakers the small request too, and a larger one may not fit.
+    const request = requests?.cpu === SMALL_CPU_REQUEST ? SMALL_CPU_REQUEST : CPU_REQUESTS[name]
+    const cpu = hasOurClass && requests?.cpu !== undefined ? request : undefined
+    const own = {
+      priorityClassName: hasOurClass || name === AGENT ? priorityClassName : undefined,
+      // The plan has left out the manifests' resources beside the user's own, a CPU request or a policy.
+      resources: hasDefaultResources(planned) ? containerOf(podOf(ours))!.resources : undefined,
+    }
+    ours.spec.template = withClassAndRequest(ours.spec.template, name, own, cpu)
     setImages(ours, images, imagePullSecrets.find(secret => secret.name === PULL_SECRET)?.name)
   }
   return objects

@@ -11,5 +11,8 @@ spec:
       containers:
         - name: return-path
           resources:
+            limits:
+              memory: null
             requests:
               cpu: 25m
+              memory: null
