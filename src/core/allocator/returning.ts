@@ -18,7 +18,16 @@ export function formerAfter(allocator: Allocator, service: Service, addresses: r
   // An address that another program wrote into the status was never the Service's own.
   const keepsRecorded = recorded.length > 0 && !recorded.some(isLost)
   const lost = keepsRecorded ? [] : allLastAddresses(service).filter(isLost)
-  return withLost(service, lost, formerAddresses(service).filter(isLost))
+  const former = formerAddresses(service).filter(isLost)
+  const isInPool = (address: Address) => allocator.covers(remembered.asHeld(address))
+  // In a renumbering, a Service with an old and a new address gets a third when its pool drops the old range. It gives
+  // that one up when it asks for one address again. No client has known it, so there is no reason to go back to it.
+  const isStandIn = (address: Address) =>
+    isInPool(address) &&
+    recorded.some(other => other.family === address.family && !isLost(other)) &&
+    former.some(other => other.family === address.family && !isInPool(other))
+  const worthKeeping = lost.filter(address => !isStandIn(address))
+  return withLost(service, worthKeeping, former)
 }
 
 /** Whether automatic choice would give the Service one of its last or former addresses now. */

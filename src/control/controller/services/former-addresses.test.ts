@@ -275,6 +275,27 @@ test('a Service that requests fewer addresses for a while gets the same ones aga
   setup.expectAddresses({ A: '10.0.0.1 10.0.0.2' })
 })
 
+for (const [name, fields, expected] of [
+  ['an IPv4 Service', {}, '10.1.0.0'],
+  ['a dual-stack Service', SERVICES.required, '10.1.0.0 fd01::'],
+] as const)
+  test(`${name} is renumbered over two addresses, and is not told to go back to a third`, async () => {
+    const [old, next] = [
+      ['10.0.0.0/28', 'fd00::/124'],
+      ['10.1.0.0/28', 'fd01::/124'],
+    ]
+    const reservations = old.map(text => ({ range: poolOf('old', [text]).ranges[0]!, note: '' }))
+    const setup = await ServiceSetup.of([lan(...old)])
+    await setup.put('A', fields)
+    await change(setup, { ...lan(...old, ...next), reservations })
+    await setup.put('A', { ...fields, ...SERVICES.several })
+    await change(setup, lan(...next))
+    await setup.put('A', fields)
+    await setup.advance(3000)
+    setup.expectAddresses({ A: expected })
+    assert.doesNotMatch(formerOf(setup, 'A')!, /10\.1\.|fd01/)
+  })
+
 test('a dual-stack Service keeps the order of its families, also if it lacks one for a while', async () => {
   const setup = await ServiceSetup.of([lan('10.0.0.0/28', 'fd00::/124')])
   await setup.put('A', SERVICES.preferred)
