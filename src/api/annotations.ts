@@ -63,6 +63,14 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     guide: 'guide/high-availability.md#fast-endpoint-removal',
   },
   {
+    name: 'protected',
+    on: 'IPAddressPool',
+    type: 'label',
+    value: BOOLEAN,
+    help: 'The webhook refuses a change or a deletion of the pool that would take an address from a Service.',
+    guide: 'guide/pools.md#protect-a-pool',
+  },
+  {
     name: 'quarantine',
     on: 'IPAddressPool',
     value: 'a duration up to `168h`',

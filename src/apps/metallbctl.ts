@@ -63,7 +63,7 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: MOVE, main: moveCommand }
   },
   async plan() {
-    const { PLAN, planCommand } = await import('./cli/plan.ts')
+    const { PLAN, planCommand } = await import('./cli/plan/command.ts')
     return { description: PLAN, main: planCommand }
   },
   async probe() {

@@ -103,7 +103,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     name: 'addresses',
     nodes: 1,
     proxy: 'nftables',
-    scenarios: ['last-address', 'undone-mistakes', 'other-writer', 'restored-etcd'],
+    scenarios: ['last-address', 'undone-mistakes', 'commits', 'protected-pool', 'other-writer', 'restored-etcd'],
   },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'] },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'] },

@@ -66,6 +66,7 @@ controller:
   - control/shared/cluster-use
   - control/shared/config
   - control/shared/dead-nodes
+  - control/shared/prediction
   - core/allocator
   - core/announcement
   - core/collections
@@ -321,6 +322,7 @@ tools:
   - control/shared/config
   - control/shared/dead-nodes
   - control/shared/node-verdict
+  - control/shared/prediction
   - control/speaker/bgp
   - control/speaker/frr
   - control/speaker/frr-k8s
@@ -422,6 +424,7 @@ configure:
   - control/shared
   - control/shared/cluster-use
   - control/shared/config
+  - control/shared/prediction
   - core/allocator
   - core/announcement
   - core/collections

@@ -100,7 +100,7 @@ const TABLE: readonly Row[] = [
   ['cluster/ingress-servers', 'weekly', 6.3, 'cluster --cluster ingress-servers'],
   ['cluster/firewalls', 'weekly', 2.6, 'cluster --cluster firewalls'],
   ['cluster/dhcp', 'weekly', 3, 'cluster --cluster dhcp'],
-  ['cluster/addresses', 'weekly', 3.8, 'cluster --cluster addresses'],
+  ['cluster/addresses', 'weekly', 6.6, 'cluster --cluster addresses'],
   ['cluster/prefix', 'weekly', 2.2, 'cluster --cluster prefix'],
   ['cluster/diagnose', 'weekly', 33.2, 'cluster --cluster diagnose'],
   ['cluster/values', 'weekly', 6.7, 'cluster --cluster values'],

@@ -1,5 +1,7 @@
 /** What an informer needs, reads and keeps, and its times. */
+
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { LAST_APPLIED } from '../../core/kubernetes/object.ts'
 import type { Clock, Logger, Random } from '../../ports/index.ts'
 import type { KubeClient } from './client.ts'
 import { backoffMs } from './retry.ts'
@@ -73,8 +75,6 @@ export const TIMING: ReflectorTiming = {
   pollMs: 30_000,
   backoffMs,
 }
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Removes unused fields, which are half of a typical object. */
 export function reduce<T extends KubeObject>(object: T, { whole, project }: InformerOptions<T>): T {

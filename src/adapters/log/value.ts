@@ -1,5 +1,7 @@
 /** Converts log fields for JSON. Values with a text form become text, and secrets are hidden. */
+
 import { type Address, formatAddress } from '../../core/ip/index.ts'
+import { LAST_APPLIED } from '../../core/kubernetes/object.ts'
 
 export const REDACTED = '<redacted>'
 /**
@@ -8,7 +10,6 @@ export const REDACTED = '<redacted>'
  */
 const SECRET_KEY =
   /^(password|.*[-_.]?passwd|token|.*token|secret|secret-?key|authorization|(client-?|private-?)key(-?data)?)$/i
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 const MAX_DEPTH = 8
 const MAX_TEXT = 16_384
 

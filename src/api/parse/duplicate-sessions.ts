@@ -3,7 +3,7 @@ import { type Duplicates, duplicatesAmong, oldestFirst, routerOf, sessionEndsOf 
 import type { LabelSelector } from '../../core/kubernetes/labels.ts'
 import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
-import { concerns, readPeers, validPeers } from './peers.ts'
+import { peersByNode, validPeers } from './peers.ts'
 import { selectedNames } from './selectors.ts'
 import type { ConfigSnapshot, Labelled, ShareNode } from './snapshot.ts'
 
@@ -42,16 +42,9 @@ export function warnDuplicateSessions(
 }
 
 /** By the name of each node, with its overrides. `mode` is the BGP mode. */
-export function duplicatesByNode({ peers = [], nodes = [] }: ConfigSnapshot, mode = 'native'): Map<string, Duplicates> {
-  const resources = readPeers(peers, undefined, () => {})
+export function duplicatesByNode(snapshot: ConfigSnapshot, mode = 'native'): Map<string, Duplicates> {
   const keyOf = mode === 'native' ? sessionEndsOf : routerOf
-  return new Map(
-    nodes.map(({ metadata: { name, labels = {} } }) => {
-      const node = { name, labels }
-      const own = resources.filter(({ spec }) => concerns(node, spec?.nodeSelectors))
-      return [name, duplicatesAmong(validPeers(own, node), keyOf)]
-    }),
-  )
+  return new Map([...peersByNode(snapshot)].map(([node, peers]) => [node, duplicatesAmong(peers, keyOf)]))
 }
 
 function duplicateOf(

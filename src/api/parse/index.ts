@@ -27,6 +27,7 @@ export { duplicatesByNode } from './duplicate-sessions.ts'
 export { BGP_EXTRAS } from './extras.ts'
 export { groupObjects, LISTS } from './group.ts'
 export { PREFIX_FROM_INTERFACE } from './link-prefix.ts'
+export { peersByNode } from './peers.ts'
 export { BGP_MODES, type BgpMode, type ConfigSnapshot, type ParseOptions } from './snapshot.ts'
 export { TCP_AO_SECRET } from './tcp-ao.ts'
 

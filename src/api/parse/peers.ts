@@ -14,7 +14,7 @@ import { passwordOf, type Secrets } from './password.ts'
 import { endpointOf } from './peer-endpoint.ts'
 import { gatewaysOf } from './peer-from.ts'
 import { checkSelectors } from './selectors.ts'
-import type { Labelled } from './snapshot.ts'
+import type { ConfigSnapshot, Labelled } from './snapshot.ts'
 import { aoKeysOf } from './tcp-ao.ts'
 
 type Spec = NonNullable<BGPPeerResource['spec']>
@@ -58,6 +58,18 @@ export function parsePeers(
 export function parseOtherPeers(objects: readonly BGPPeerResource[], node: Labelled): ConfiguredPeer[] {
   const others = readPeers(objects, undefined, () => {}).filter(({ spec }) => !concerns(node, spec?.nodeSelectors))
   return validPeers(others)
+}
+
+/** The valid peers of each node, by its name. They have the node's overrides, and no passwords. */
+export function peersByNode({ peers = [], nodes = [] }: ConfigSnapshot): Map<string, ConfiguredPeer[]> {
+  const resources = readPeers(peers, undefined, () => {})
+  return new Map(
+    nodes.map(({ metadata: { name, labels = {} } }) => {
+      const node = { name, labels }
+      const own = resources.filter(({ spec }) => concerns(node, spec?.nodeSelectors))
+      return [name, validPeers(own, node)]
+    }),
+  )
 }
 
 /** Without their passwords, and with the overrides for `node`. `resources` are from `readPeers`. */

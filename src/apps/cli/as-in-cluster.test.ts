@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { captureOutput } from '../../testing/system/captured-output.ts'
-import { planCommand } from './plan.ts'
+import { planCommand } from './plan/command.ts'
 import { validateCommand } from './validate/command.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'as-in-cluster-'))

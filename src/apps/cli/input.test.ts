@@ -13,7 +13,7 @@ import { convertCommand } from './convert/command.ts'
 import { diagnoseCommand } from './diagnose/command.ts'
 import { explainCommand } from './explain/command.ts'
 import { readFiles } from './files.ts'
-import { planCommand } from './plan.ts'
+import { planCommand } from './plan/command.ts'
 import { validateCommand } from './validate/command.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'input-'))

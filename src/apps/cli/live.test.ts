@@ -27,7 +27,7 @@ import {
 } from '../../testing/kubernetes/cluster-objects.ts'
 import { serveObjects } from '../../testing/kubernetes/static-api.ts'
 import { wrongClockEnv } from '../../testing/system/wrong-clock.ts'
-import type { ServiceJson } from './plan.ts'
+import type { ServiceJson } from './plan/print.ts'
 
 const MAIN = programFile('metallbctl')
 const NAMESPACE = 'metallb-system'

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib'
 import { parseAllDocuments, stringify } from 'yaml'
 import { captureOutput } from '../../testing/system/captured-output.ts'
 import { convertCommand } from './convert/command.ts'
-import { planCommand } from './plan.ts'
+import { planCommand } from './plan/command.ts'
 import { validateCommand } from './validate/command.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'saved-files-'))

@@ -47,7 +47,9 @@ async function requestFor(scene: Scene) {
   const { wanted, stored = [WIDE, L2], former = stored, others = [web()], consent = '', addressPools } = scene
   const located = (objects: KubeObject[]) => objects.map(one => locate(one, namespace))
   const objects = located([
-    ...stored.map(one => withMetadata(one, { labels: { 'metallb.io/helm-entry': one.metadata.name } })),
+    ...stored.map(one =>
+      withMetadata(one, { labels: { ...one.metadata.labels, 'metallb.io/helm-entry': one.metadata.name } }),
+    ),
     ...others,
     node('n1'),
     withMetadata(node('n2'), { labels: { rack: 'b' } }),
@@ -70,6 +72,19 @@ async function previewOf(scene: Scene) {
   const request = await requestFor(scene)
   return beforeInstalling(request, decide(request))
 }
+
+const guarded = (one: KubeObject) => withMetadata(one, { labels: { 'metallb.io/protected': 'true' } })
+
+test('the refusal of a protected pool comes before any write, and a rollback leaves the pool', async () => {
+  const scene = { stored: [guarded(WIDE), L2], others: [assigned(web())] }
+  const refusal = /pool lan is protected, and .* would take addresses from 1 Service: default\/web/
+  await assert.rejects(decisionOn({ ...scene, wanted: [guarded(NARROW), L2] }), refusal)
+  const renamed = [pool('office', ['192.0.2.0/24']), L2]
+  await assert.rejects(decisionOn({ ...scene, wanted: renamed }), refusal)
+  const rollback = await decisionOn({ ...scene, wanted: renamed, former: renamed })
+  assert.deepEqual(rollback.edits, [])
+  assert.match(warningsOf(rollback).join(), refusal)
+})
 
 const forTeam = (team: string) => lan({ serviceAllocation: { namespaceSelectors: [{ matchLabels: { team } }] } })
 

@@ -12,7 +12,6 @@ import {
 } from '../../api/index.ts'
 import { CertificateRotation, CONVERTED_CRD, ServingPair } from '../../control/controller/certificates/index.ts'
 import { type PoolUsers, webhookHandlers } from '../../control/controller/webhooks/index.ts'
-import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import { sleep, type Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
@@ -49,12 +48,10 @@ export function webhookTasks(
   return [...first, rotation(platform, serving)]
 }
 
-function poolUsersOf({ flags, informers }: Platform<ControllerFlags>): PoolUsers | undefined {
-  if (flags['webhook-mode'] === 'onlywebhook') return undefined
+function poolUsersOf({ flags, informers }: Platform<ControllerFlags>): PoolUsers {
   return {
-    services: informers.of(services, { whole: true }),
+    services: flags['webhook-mode'] === 'onlywebhook' ? undefined : informers.of(services, { whole: true }),
     lbClass: flags['lb-class'],
-    sources: ADDRESS_SOURCES,
     returnGrace: flags['pool-return-grace'],
     noPoolsGrace: flags['no-pools-grace'],
   }

@@ -31,6 +31,7 @@ export interface Change {
   /** The whole configuration, whoever made it. */
   readonly stored: readonly KubeObject[]
   readonly nodes: readonly KubeObject[]
+  readonly namespaces?: readonly KubeObject[]
   readonly services: readonly Service[]
   readonly parse: ParseOptions
 }

@@ -1,4 +1,4 @@
-export { isFromValues, SECRET } from './change.ts'
+export { isFromValues, KINDS, SECRET } from './change.ts'
 export { configure } from './configure.ts'
 export { beforeInstalling, type Decision, decide, type Request, warningsOf } from './decide.ts'
 export { formatEdit } from './edits.ts'

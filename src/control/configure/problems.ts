@@ -3,8 +3,10 @@ import { checkSchema, groupObjects, parseConfig } from '../../api/index.ts'
 import { formatProblem, formatWithHint, type Pool, type Problem } from '../../core/config/index.ts'
 import { type Address, rangeContains } from '../../core/ip/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { poolSequence } from '../controller/webhooks/index.ts'
+import { recordOf } from '../../core/kubernetes/service-records.ts'
+import { isProtected, losersOf, lossRefusal, poolSequence } from '../controller/webhooks/index.ts'
 import { type Change, ENTRY_LABEL, isFromValues, isSameObject } from './change.ts'
+import { editsOf } from './edits.ts'
 
 export class InvalidValues extends Error {
   constructor(problems: readonly Problem[]) {
@@ -14,7 +16,7 @@ export class InvalidValues extends Error {
 
 /** Each check relies on those before it. @throws InvalidValues */
 export function checkValues(change: Change): void {
-  for (const check of [schemaProblems, takenNames, configurationProblems, movedAddresses]) {
+  for (const check of [schemaProblems, takenNames, configurationProblems, movedAddresses, protectedPools]) {
     const problems = check(change)
     if (problems.length > 0) throw new InvalidValues(problems)
   }
@@ -71,6 +73,18 @@ function movedAddresses({ wanted, stored, services }: Change): Problem[] {
       const hint = poolSequence(to.name, from.name)
       return [{ ...errorIn({ kind: 'IPAddressPool', metadata: to }), path: 'spec.addresses', message, hint }]
     })
+}
+
+/** The webhook would refuse these edits whatever `acceptLoss` says, and by then other objects could be written. */
+function protectedPools(change: Change): Problem[] {
+  return editsOf(change, []).flatMap(({ before, after }): Problem | [] => {
+    if (before?.kind !== 'IPAddressPool' || !isProtected({ before, after })) return []
+    const { name } = before.metadata
+    const users = change.services.filter(service => service.ingress.length > 0 && recordOf(service, 'pool') === name)
+    const losers = losersOf({ before, after }, users, change.namespaces)
+    if (losers.length === 0) return []
+    return { ...errorIn(before), path: 'metadata.labels', message: lossRefusal({ before, after }, losers) }
+  })
 }
 
 function poolsIn(objects: readonly KubeObject[]): readonly Pool[] {

@@ -65,6 +65,7 @@ export function requestOf(
     ...entries,
     stored: cluster.configuration,
     nodes: cluster.nodes,
+    namespaces: cluster.namespaces,
     services: cluster.services.map(service => parseService(service)),
     parse,
     consent,

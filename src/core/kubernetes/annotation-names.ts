@@ -10,6 +10,9 @@ type Hinted = Required<Pick<Finding, 'path' | 'message' | 'hint'>>
 const PREFIX = 'metallb.io/'
 const OLD_PREFIX = 'metallb.universe.tf/'
 
+/** With the value `true`, the webhook refuses a change of the pool that would take an address from a Service. */
+export const PROTECTED_LABEL = 'metallb.io/protected'
+
 /** The annotations that users may set, without the prefix, by kind. `src/api/annotations.ts` describes them. */
 export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
   Service: [
@@ -122,7 +125,20 @@ export function unknownAnnotations(
       hint: 'move it to metadata.annotations',
     })),
     ...(kind === 'Service' ? overridden(annotations) : []),
+    ...(kind === 'IPAddressPool' ? mistakenProtection(labels) : []),
   ]
+}
+
+/** A pool that only seems to be protected would show its mistake when it is too late. */
+function mistakenProtection(labels: Labels): Hinted[] {
+  const isMeant = (key: string) => key === PROTECTED_LABEL || (MEANT_FOR_US.test(key) && key.includes('/prot'))
+  return Object.entries(labels)
+    .filter(([key, value]) => isMeant(key) && (key !== PROTECTED_LABEL || !['true', 'false'].includes(value)))
+    .map(([key, value]) => ({
+      path: `metadata.labels[${excerpt(key)}]`,
+      message: `the label ${excerpt(key)}=${excerpt(String(value))} does not protect the pool`,
+      hint: `write ${PROTECTED_LABEL}: "true"`,
+    }))
 }
 
 /** Of an annotation with both prefixes, only the one with the new prefix is read. */
@@ -155,6 +171,7 @@ function isRead(kind: string, key: string): boolean {
 
 function hintFor(kind: string, key: string): string {
   if (key === DRAIN_LABEL) return 'it is a label of Nodes'
+  if (key === PROTECTED_LABEL) return 'it is a label of IPAddressPools'
   const names = ANNOTATION_NAMES[kind]!
   const name = key.slice(Math.max(key.lastIndexOf('/'), key.lastIndexOf('.')) + 1)
   const home = Object.keys(ANNOTATION_NAMES).find(other => ANNOTATION_NAMES[other]!.includes(name))

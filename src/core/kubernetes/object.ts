@@ -70,3 +70,6 @@ export function isSameVersion({ metadata: a }: KubeObject, { metadata: b }: Kube
 export function apiVersionOf(type: ResourceType): string {
   return type.group === '' ? type.version : `${type.group}/${type.version}`
 }
+
+/** The annotation in which `kubectl apply` keeps the file that it has applied. */
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'

@@ -13,9 +13,9 @@ export function times(count: number, participle: string): string {
 const MAX_SHOWN = 3
 
 /** `a, b, c and 7 more`. */
-export function shortList(texts: readonly string[], separator = ', '): string {
-  const shown = texts.slice(0, MAX_SHOWN).join(separator)
-  return texts.length > MAX_SHOWN ? `${shown} and ${texts.length - MAX_SHOWN} more` : shown
+export function shortList(texts: readonly string[], separator = ', ', max = MAX_SHOWN): string {
+  const shown = texts.slice(0, max).join(separator)
+  return texts.length > max ? `${shown} and ${texts.length - max} more` : shown
 }
 
 /** With a capital letter, unless it begins with a name such as `speaker-n1` or a command. */

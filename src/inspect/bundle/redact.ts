@@ -2,11 +2,11 @@
 
 import { maskConfiguration, maskOutput, REDACTED } from '../../control/speaker/frr/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
+import { LAST_APPLIED } from '../../core/kubernetes/object.ts'
 import { isHarmlessAnnotation, isHarmlessVariable, isOwnContainer, maskArgument } from './harmless.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 const SHARING_KEY = /^metallb\.(io|universe\.tf)\/allow-shared-ip$/
 
 /** As `redactObject`, but sharing keys become numbers, so that `explain` still knows which Services may share. */

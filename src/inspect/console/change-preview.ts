@@ -32,11 +32,13 @@ export async function previewFiles(
       ),
     )
   }
-  const { plan, changes, assumptions } = preview
+  const { plan, changes, disruptions, assumptions } = preview
+  // The table of changes shows what Services lose.
+  const others = disruptions.filter(({ kind }) => kind === 'refusal' || kind === 'session')
   return {
     changes,
     services: plan.services.length,
-    warnings: [...dropped, ...plan.warnings.map(formatProblem)],
+    warnings: [...dropped, ...others.map(({ message }) => message), ...plan.warnings.map(formatProblem)],
     assumptions,
   }
 }

@@ -12,6 +12,7 @@ import {
   explainLayer2,
   type Layer2Planner,
   layer2Warnings,
+  notAdvertised,
   reaches,
   SharedRoutes,
 } from '../../core/announcement/index.ts'
@@ -154,16 +155,20 @@ function planRoutes(
   return { announcements, warnings }
 }
 
-/** The reasons of the protocols that have an advertisement for the pool; without any, those of layer 2. */
+/** The reasons of the protocols that have an advertisement for the pool, if there is one. */
 function whyNotAnnounced(service: Service, state: ClusterState): Reason[] {
   const admission = admit(service, state.config)
   if ('reasons' in admission) return [...explainLayer2(service, state, []).refused]
+  const hasLayer2 = hasAdvertisement(admission, state.config.l2Advertisements)
+  const hasBgp = hasAdvertisement(admission, state.config.bgp?.advertisements)
+  if (!hasLayer2 && !hasBgp && handlesClass(service, state.options.lbClass))
+    return [notAdvertised(admission, state.config)!]
   const names = state.nodes.size <= MAX_LISTED_NODES ? undefined : exampleNodes(admission, state)
   const layer2 = explainLayer2(service, state, names)
   const ofLayer2 = [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
-  if (!hasAdvertisement(admission, state.config.bgp?.advertisements)) return ofLayer2
+  if (!hasBgp) return ofLayer2
   const ofBgp = explainBgp(service, state, names).nodes.flatMap(whyNoRoute)
-  return hasAdvertisement(admission, state.config.l2Advertisements) ? [...ofLayer2, ...ofBgp] : ofBgp
+  return hasLayer2 ? [...ofLayer2, ...ofBgp] : ofBgp
 }
 
 /** The warnings of a node say if it has only peers that do not take the route. */

@@ -1,8 +1,10 @@
 /** Applies objects to a cluster, like `kubectl apply`. */
-import type { IPAddressPoolResource, ServiceResource } from '../../api/index.ts'
+import { type IPAddressPoolResource, LISTS, type ServiceResource } from '../../api/index.ts'
+import { KINDS } from '../../control/configure/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
 import { recordsIn } from '../../core/kubernetes/service.ts'
 import { removedEntries } from '../files/index.ts'
+import { type Cluster, locate } from '../source/index.ts'
 
 /**
  * Replaces objects with those of the change. `$patch: delete` deletes an object. Fields that only the cluster knows
@@ -17,6 +19,19 @@ export function withChange(objects: readonly KubeObject[], change: readonly Kube
     else result.set(id, applied(result.get(id), object))
   }
   return [...result.values()]
+}
+
+/** The stored pools, advertisements, peers, profiles and communities that the change neither has nor deletes. */
+export function lackingIn(change: readonly KubeObject[], cluster: Cluster, namespace: string): KubeObject[] {
+  const stored = KINDS.flatMap(({ kind }): readonly KubeObject[] => cluster.snapshot[LISTS[kind]!] ?? [])
+  const located = change.map(object => locate(object, namespace))
+  const mentioned = new Set([...located, ...removedEntries(stored, located)].map(identityOf))
+  return stored.filter(object => !mentioned.has(identityOf(object)))
+}
+
+/** The part of a change that deletes the object. */
+export function deletionOf(object: KubeObject): KubeObject {
+  return { ...object, $patch: 'delete' } as KubeObject
 }
 
 function identityOf({ apiVersion = '', kind = '', metadata }: KubeObject): string {

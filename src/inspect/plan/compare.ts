@@ -1,4 +1,6 @@
 /** Compares two plans: which Services gain, lose or change an address or an announcement. */
+import { objectKey } from '../../core/kubernetes/object.ts'
+import type { Reason } from '../../core/reasons/reason.ts'
 import { MAX_LISTED_NODES, type PlannedAnnouncement } from './announcements.ts'
 import type { PlannedService } from './plan.ts'
 import type { Steps } from './steps.ts'
@@ -44,8 +46,27 @@ export function* comparePlans(
   return changes
 }
 
-function byKey(services: readonly Compared[]): Map<string, Compared> {
-  return new Map(services.map(service => [`${service.namespace}/${service.name}`, service]))
+/** The keys of the Services that a reader of the changes need not look at. */
+export function unchangedServices(
+  before: readonly PlannedService[],
+  after: readonly PlannedService[],
+  changes: readonly PlannedChange[],
+): Set<string> {
+  const [earlier, changed] = [byKey(before), byKey(changes)]
+  const isUnchanged = (service: PlannedService) => {
+    const old = earlier.get(objectKey(service))
+    return old?.pool === service.pool && !changed.has(objectKey(service)) && newReasons(old, service).length === 0
+  }
+  return new Set(after.filter(isUnchanged).map(objectKey))
+}
+
+/** The reasons of a kind that the Service did not have before. */
+export function newReasons(before: PlannedService, after: PlannedService): Reason[] {
+  return after.reasons.filter(({ code }) => !before.reasons.some(reason => reason.code === code))
+}
+
+export function byKey<T extends Pick<PlannedService, 'namespace' | 'name'>>(services: readonly T[]): Map<string, T> {
+  return new Map(services.map(service => [objectKey(service), service]))
 }
 
 function changesOf(before: Compared | undefined, after: Compared | undefined, detail: Detail): PlannedChange[] {

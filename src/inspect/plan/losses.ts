@@ -1,14 +1,16 @@
 /** Which Services would lose the address in their status, or its last announcement, with a configuration. */
 import { groupObjects, type IPAddressPoolResource, parseService, type ServiceResource } from '../../api/index.ts'
 import type { ClusterObjects, FindLosses, Loss } from '../../control/configure/index.ts'
-import { type Address, formatAddress, parseAddress, parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
+import { addressesOf, lostAddresses } from '../../control/shared/prediction/index.ts'
+import { type Address, parseAddress, parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
-import { annotationOf, handlesClass } from '../../core/kubernetes/service.ts'
+import { annotationOf, handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'
-import { formatReason } from '../../core/reasons/reason.ts'
+import { formatReason, type Reason } from '../../core/reasons/reason.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { endpointsEverywhere } from './assumed-endpoints.ts'
 import { type PlannedService, planCluster } from './plan.ts'
+import { asHealthy } from './when-healthy.ts'
 
 type Plans = ReadonlyMap<string, PlannedService>
 
@@ -31,7 +33,7 @@ export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }
   const actual = { ...cluster, services: [...services, ...pending] }
   const healthy = {
     ...actual,
-    nodes: cluster.nodes.map(node => ({ ...node, status: { ...node.status, conditions: [] } })),
+    nodes: cluster.nodes.map(asHealthy),
     endpointSlices: endpointsEverywhere(services, cluster.nodes),
   }
   const plansWith = (configuration: readonly KubeObject[]) =>
@@ -46,17 +48,9 @@ export function lossFinder(cluster: ClusterObjects, { lbClass = '', ...options }
     if (pools.length === 0 && !configuration.some(isPool)) return []
     const after = isStored(configuration) ? before : plansWith(configuration)
     return services.flatMap(resource => {
-      const { key, ingress } = parseService(resource)
-      const viewsIn = (plans: readonly Plans[]) => plans.map(view => view.get(key))
-      const shown = ingress.flatMap(({ address }) => address ?? [])
-      const replacements = replacementsOf(shown, viewsIn(after)[0])
-      return shown.flatMap((address): Loss | [] => {
-        const loss = lossOf(address, viewsIn(before), viewsIn(after), addressPools)
-        const replacement = replacements.get(address)
-        return loss
-          ? { service: key, address: formatAddress(address), ...loss, ...(replacement && { replacement }) }
-          : []
-      })
+      const service = parseService(resource)
+      const viewsIn = (plans: readonly Plans[]) => plans.map(view => view.get(service.key))
+      return lossesOf(service, viewsIn(before), viewsIn(after), addressPools)
     })
   }
 }
@@ -75,18 +69,6 @@ export function hasAddressOfMetallb(resource: ServiceResource, pools: readonly K
 
 function isPending({ spec = {}, status }: ServiceResource, lbClass: string): boolean {
   return spec.type === 'LoadBalancer' && handlesClass(spec, lbClass) && !status?.loadBalancer?.ingress?.length
-}
-
-/** Pairs each address that the Service does not keep with a new one of the same family. */
-function replacementsOf(shown: readonly Address[], planned: PlannedService | undefined): Map<Address, string> {
-  const addresses = planned?.addresses ?? []
-  const gained = addresses.filter(text => !shown.map(formatAddress).includes(text))
-  const replacements = new Map<Address, string>()
-  for (const lost of shown.filter(address => !addresses.includes(formatAddress(address)))) {
-    const index = gained.findIndex(text => parseAddress(text)?.family === lost.family)
-    if (index >= 0) replacements.set(lost, gained.splice(index, 1)[0]!)
-  }
-  return replacements
 }
 
 function isPool({ kind }: KubeObject): boolean {
@@ -118,28 +100,35 @@ function plansOf(cluster: ClusterObjects, options: ExplainOptions): Plans {
 }
 
 /** `before` are the plans with the stored configuration, as this release reads it. */
-function lossOf(
-  address: Address,
-  before: Views,
-  after: Views,
-  addressPools: readonly KubeObject[],
-): Pick<Loss, 'what' | 'cause'> | undefined {
-  const text = formatAddress(address)
-  const keeps = (planned: PlannedService | undefined) => planned?.addresses.includes(text)
-  const announces = (planned: PlannedService | undefined) => planned?.announcements.some(one => one.address === text)
-  const addressPool = poolWith(address, addressPools)
-  const unread = addressPool && `it is from AddressPool ${addressPool.metadata.name}, which this release does not read`
+function lossesOf(service: Service, before: Views, after: Views, addressPools: readonly KubeObject[]): Loss[] {
+  const shown = addressesOf(service)
+  const lostIn = (views: Views) => views.flatMap(planned => lostAddresses(shown, planned?.addresses ?? []))
+  const [lostBefore, lostAfter] = [lostIn(before), lostIn(after)]
+  return shown.flatMap((address): Loss | [] => {
+    const addressPool = poolWith(parseAddress(address)!, addressPools)
+    const unread =
+      addressPool && `it is from AddressPool ${addressPool.metadata.name}, which this release does not read`
+    const lost = lostAfter.find(one => one.address === address)
+    if (lost !== undefined) {
+      const loss = { service: service.key, ...lost, what: 'address' } as const
+      if (!lostBefore.some(one => one.address === address)) return loss
+      const reasons = after[0]?.reasons ?? []
+      if (reasons.some(({ code }) => REQUESTED_MOVES.includes(code))) return []
+      return { ...loss, cause: unread ?? causeAmong(reasons) }
+    }
+    const loss = { service: service.key, address, what: 'announcement' } as const
+    // An AddressPool announces its addresses without an advertisement.
+    if (unread && !after.some(planned => announces(planned, address))) return { ...loss, cause: unread }
+    return before.some((planned, view) => announces(planned, address) && !announces(after[view], address)) ? loss : []
+  })
+}
 
-  if (!after.every(keeps)) {
-    if (before.every(keeps)) return { what: 'address' }
-    const reasons = after[0]?.reasons ?? []
-    if (reasons.some(({ code }) => REQUESTED_MOVES.includes(code))) return undefined
-    // The grace period only delays the loss.
-    const reason = reasons.find(({ code }) => code !== 'waitingForPool')
-    return { what: 'address', cause: unread ?? (reason && formatReason(reason)) }
-  }
-  // An AddressPool announces its addresses without an advertisement.
-  if (unread && !after.some(announces)) return { what: 'announcement', cause: unread }
-  if (before.some((planned, view) => announces(planned) && !announces(after[view]))) return { what: 'announcement' }
-  return undefined
+export function announces(planned: Pick<PlannedService, 'announcements'> | undefined, address: string): boolean {
+  return planned?.announcements.some(one => one.address === address) ?? false
+}
+
+/** The first reason, except for the grace period of a missing pool, which only delays a loss. */
+export function causeAmong(reasons: readonly Reason[]): string | undefined {
+  const reason = reasons.find(({ code }) => code !== 'waitingForPool')
+  return reason && formatReason(reason)
 }

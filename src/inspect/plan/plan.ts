@@ -1,9 +1,9 @@
 import { lintPoolInterfaces, parseService } from '../../api/index.ts'
+import { addressesOf, type Prediction, predict } from '../../control/shared/prediction/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
 import { type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
 import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
 import { formatReason, type Reason } from '../../core/reasons/reason.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
@@ -17,7 +17,6 @@ import {
 } from '../source/index.ts'
 import { type PlannedAnnouncement, planAnnouncements } from './announcements.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
-import { type Prediction, predict } from './predict.ts'
 import { runAtOnce, type Steps } from './steps.ts'
 
 export interface PlannedService {
@@ -104,11 +103,10 @@ function planService(
   const isOurs = handlesClass(service, state.options.lbClass)
   const explained = isOurs ? explainAllocation(allocator, service).reasons : []
   const planned = planAnnouncements(service, state, planner, winners)
-  const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
     namespace,
     name,
-    addresses,
+    addresses: addressesOf(service),
     pool: allocator.allocationOf(key)?.pool ?? null,
     reasons: distinct([...reasons, ...explained, ...planned.reasons, ...planned.mistakes]),
     announcements: planned.announcements,

@@ -1,5 +1,6 @@
 /** What a change of the configuration would do to a cluster. */
 import { isOurs } from '../../api/index.ts'
+import { isProtected } from '../../control/controller/webhooks/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
 import { type KubeObject, objectKey } from '../../core/kubernetes/object.ts'
@@ -8,8 +9,11 @@ import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
 import { ignoredEndpoints, withAssumedEndpoints } from './assumed-endpoints.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
-import { comparePlans, type Detail, type PlannedChange } from './compare.ts'
-import { type Plan, type PlannedService, planSteps } from './plan.ts'
+import { comparePlans, type Detail, type PlannedChange, unchangedServices } from './compare.ts'
+import { type Disruption, refusalDisruption, serviceDisruptions, sessionDisruption } from './disruptions.ts'
+import { type Plan, planSteps } from './plan.ts'
+import { type PoolLoss, poolChanges, poolLosses } from './pool-losses.ts'
+import { type SessionChange, sessionAssumptions, sessionChanges } from './sessions.ts'
 import { runAtOnce, type Steps } from './steps.ts'
 
 type Planned = Extract<Plan, { kind: 'plan' }>
@@ -21,6 +25,10 @@ export type Preview =
       readonly kind: 'preview'
       readonly plan: Planned
       readonly changes: readonly PlannedChange[]
+      /** The keys of the Services that stay as they are. */
+      readonly unchanged: ReadonlySet<string>
+      readonly sessions: readonly SessionChange[]
+      readonly disruptions: readonly Disruption[]
       readonly assumptions: readonly string[]
     }
 
@@ -50,7 +58,10 @@ export function* previewSteps(
   const today = yield* planSteps(assumed.cluster, options, winners)
   if (today.kind !== 'plan') return { ...today, before: true }
   const assumedToday = [...assumed.assumptions, ...namespaceAssumptions(given)]
-  if (change.length === 0) return yield* previewOf(currentState(given, today), today, assumedToday, detail)
+  if (change.length === 0) {
+    const now = { ...today, services: currentState(given, today) }
+    return yield* previewOf(now, today, { assumed: assumedToday, refused: [] }, options, detail)
+  }
   const located = change.map(object => locate(object, namespace))
   // Without the assumed Namespaces and endpoints, so that they are still known to be assumed after the change.
   const { snapshot, endpointSlices } = given
@@ -62,7 +73,8 @@ export function* previewSteps(
   const all = new Set([...assumedToday, ...assumptions, ...namespaceAssumptions(changed), ...ignoredEndpoints(change)])
   if (!snapshot.nodes?.length && !cluster.snapshot.nodes?.length && change.some(isOurs))
     all.add('no Node is known, so changes of announcements are not shown')
-  return yield* previewOf(today.services, plan, [...all], detail)
+  const refused = poolLosses(assumed.cluster, poolChanges(given, located).filter(isProtected), options.lbClass)
+  return yield* previewOf(today, plan, { assumed: [...all], refused }, options, detail)
 }
 
 function withAssumptions(given: Cluster, before: Cluster): { cluster: Cluster; assumptions: string[] } {
@@ -72,13 +84,27 @@ function withAssumptions(given: Cluster, before: Cluster): { cluster: Cluster; a
 }
 
 function* previewOf(
-  before: readonly PlannedService[],
+  before: Planned,
   plan: Planned,
-  assumed: readonly string[],
+  { assumed, refused }: { assumed: readonly string[]; refused: readonly PoolLoss[] },
+  options: ExplainOptions,
   detail: Detail,
 ): Steps<Preview> {
-  const assumptions = [...assumed, ...planAssumptions(plan.cluster, plan.services)]
-  return { kind: 'preview', plan, changes: yield* comparePlans(before, plan.services, detail), assumptions }
+  const changes = yield* comparePlans(before.services, plan.services, detail)
+  const unchanged = unchangedServices(before.services, plan.services, changes)
+  const sessions = sessionChanges(before.cluster, plan.cluster)
+  yield
+  const disruptions = [
+    ...refused.map(refusalDisruption),
+    ...serviceDisruptions(before, plan, options),
+    ...sessions.map(sessionDisruption),
+  ]
+  const assumptions = [
+    ...assumed,
+    ...planAssumptions(plan.cluster, plan.services),
+    ...sessionAssumptions(plan.cluster, sessions),
+  ]
+  return { kind: 'preview', plan, changes, unchanged, sessions, disruptions, assumptions }
 }
 
 /** The addresses in the statuses. The current announcers are not known. */

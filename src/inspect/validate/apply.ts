@@ -1,10 +1,19 @@
-/** What `kubectl apply` would be refused, although the objects are valid once all are applied. */
+/** What `kubectl apply` would be refused or warned of, although the objects are valid once all are applied. */
 import { crds, groupObjects, type ParseOptions, type Schema } from '../../api/index.ts'
-import { refusalsOf, sequenceFor } from '../../control/controller/webhooks/index.ts'
+import {
+  isProtected,
+  lossRefusal,
+  lossWarning,
+  PROTECTION_ADVICE,
+  refusalsOf,
+  sequenceFor,
+} from '../../control/controller/webhooks/index.ts'
 import { formatWithHint, type Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/kubernetes/object.ts'
 import type { FileObject } from '../files/index.ts'
-import type { PlacedProblem } from './check.ts'
+import { poolChanges, poolLosses } from '../plan/index.ts'
+import { clusterOf, locate } from '../source/index.ts'
+import type { CheckOptions, PlacedProblem } from './check.ts'
 
 /** An object of a file, in its stored version, and the one that it replaces. */
 export interface Step extends Pick<FileObject, 'object' | 'place'> {
@@ -49,6 +58,24 @@ function immutableFields(kind: string | undefined, before: Fields, after: Fields
 
 function isImmutable(schema: Schema): boolean {
   return schema['x-kubernetes-validations']?.some(({ rule }) => rule === 'self == oldSelf') ?? false
+}
+
+/** The pools whose edit or deletion takes addresses from Services. The webhook refuses that if they are protected. */
+export function lossProblems(
+  stored: readonly KubeObject[],
+  files: readonly FileObject[],
+  { namespace, lbClass }: CheckOptions,
+): PlacedProblem[] {
+  const cluster = clusterOf(stored, namespace)
+  const change = files.map(({ object }) => locate(object, namespace))
+  return poolLosses(cluster, poolChanges(cluster, change), lbClass).map(loss => {
+    const { name } = loss.before.metadata
+    const file = files.find(({ object }) => object.kind === 'IPAddressPool' && object.metadata.name === name)
+    const where = { kind: 'IPAddressPool', namespace, name, path: 'spec', place: file?.place('spec') }
+    return isProtected(loss)
+      ? { ...where, message: lossRefusal(loss, loss.losers), severity: 'error' }
+      : { ...where, message: lossWarning(loss, loss.losers), hint: PROTECTION_ADVICE, severity: 'warning' }
+  })
 }
 
 /**

@@ -2,10 +2,10 @@
 
 import { stringify } from 'yaml'
 import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
-import type { KubeObject, ObjectMeta } from '../../core/kubernetes/object.ts'
+import { type KubeObject, LAST_APPLIED, type ObjectMeta } from '../../core/kubernetes/object.ts'
 import { type FileObject, ownPaths, removedEntries, withoutNulls } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
-import { immutableProblems, orderProblems } from './apply.ts'
+import { immutableProblems, lossProblems, orderProblems } from './apply.ts'
 import { type CheckOptions, CLUSTER_SCOPED, check, checkCluster, type PlacedProblem, type Verdict } from './check.ts'
 import { configJson } from './config-json.ts'
 import { lineDiff } from './line-diff.ts'
@@ -59,11 +59,13 @@ export function difference(live: ClusterObjects, files: readonly FileObject[], o
       place,
       stored: current.get(key),
     }))
-  const refused = after.valid ? steps.flatMap(immutableProblems) : []
+  const ofApplying = after.valid
+    ? [...steps.flatMap(immutableProblems), ...lossProblems(live.objects, files, options)]
+    : []
   const ours = steps.filter(({ object }) => isOurs(object))
   const order = before.valid && after.valid && uncompared.length === 0 ? orderProblems(kept, ours, options) : []
-  const verdict = withProblems(after, [...refused, ...order])
-  return { before, after: verdict, refused: refused.length > 0, changes, uncompared, config }
+  const verdict = withProblems(after, [...ofApplying, ...order])
+  return { before, after: verdict, refused: after.valid && !verdict.valid, changes, uncompared, config }
 }
 
 function withProblems({ config, ...verdict }: Verdict, more: readonly PlacedProblem[]): Verdict {
@@ -98,12 +100,10 @@ function deletionOf(object: KubeObject, namespace: string): ObjectChange {
 
 type Fields = Record<string, unknown>
 
-const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-
 /** The object in its stored version, without fields that the server or SOPS writes, and without empty fields. */
 function normalized(object: KubeObject, namespace: string, onto?: ObjectMeta): Fields {
   const { status: _, sops: ___, metadata, ...rest } = storedVersion(object) as KubeObject & Fields
-  const { [APPLIED]: __, ...annotations } = { ...onto?.annotations, ...metadata.annotations }
+  const { [LAST_APPLIED]: __, ...annotations } = { ...onto?.annotations, ...metadata.annotations }
   const labels = { ...onto?.labels, ...metadata.labels }
   const kept = { name: metadata.name, namespace: metadata.namespace ?? namespace, labels, annotations }
   return { ...rest, metadata: withoutEmpty(kept), ...specOf(rest) }

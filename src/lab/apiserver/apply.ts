@@ -1,9 +1,10 @@
 /**
  * Server-side apply: a PATCH with all fields that its manager sets. Fields that it set before and left out are removed.
  */
+
 import { required } from '../../api/kubernetes/validation/index.ts'
 import { type Fields, isFields } from '../../core/collections/fields.ts'
-import { apiVersionOf, type ObjectRef } from '../../core/kubernetes/object.ts'
+import { apiVersionOf, LAST_APPLIED, type ObjectRef } from '../../core/kubernetes/object.ts'
 import { isKeyField, mergeApplied, withoutPath } from './apply-merge.ts'
 import type { Cluster } from './cluster.ts'
 import { decode, type WriteOptions } from './decode.ts'
@@ -120,8 +121,6 @@ interface Conflict {
   readonly owner: string
   readonly path: Path
 }
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
  * Fields that kubectl set by client-side apply and nobody changed since. kubectl may take them over without a conflict.

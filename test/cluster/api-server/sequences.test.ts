@@ -54,7 +54,7 @@ after(() => bird.stop())
 test('a pool is split', async () => {
   const files = { 'lan.yaml': poolYaml('lan', '203.0.113.0/32'), 'apps.yaml': poolYaml('apps', '203.0.113.1/32') }
   await assert.rejects(dryRun(Object.values(files).join('')), /2\. delete lan; 3\. .* apply apps, and after it lan /)
-  await follow('docs/guide/pools.md', 'Splitting a pool', {
+  await follow('docs/reference/addresses.md', 'Splitting a pool', {
     ...files,
     'advertisements.yaml': advertisements(120, 'lan, apps'),
   })

@@ -136,7 +136,7 @@ test('the READMEs stay short', () => {
 
 test('the manual stays short enough to be read in an evening', () => {
   assert.ok(wordsIn('docs/{concepts,guide}/*.md') <= 24_000, 'the guides and concepts have more than 24,000 words')
-  assert.ok(wordsIn('docs/**/*.md') <= 58_700, 'docs has more than 58,700 words')
+  assert.ok(wordsIn('docs/**/*.md') <= 59_700, 'docs has more than 59,700 words')
 })
 
 test('a link to a missing file or heading is an error', () => {

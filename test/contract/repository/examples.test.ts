@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { parse } from 'yaml'
-import { planCommand } from '../../../src/apps/cli/plan.ts'
+import { planCommand } from '../../../src/apps/cli/plan/command.ts'
 import { type FileObject, parseObjects } from '../../../src/inspect/files/index.ts'
 import { type CheckOptions, check } from '../../../src/inspect/validate/index.ts'
 import { captureOutput } from '../../../src/testing/system/captured-output.ts'
@@ -23,6 +23,7 @@ const ANNOUNCED: Readonly<Record<string, readonly string[]>> = {
   interfaces: ['shop 192.168.20.200 eth0.20', 'web 192.168.10.200 eth0'],
   'local-pref': ['web 203.0.113.1/32 router'],
   'node-selectors': ['web 192.168.10.200 all'],
+  'pull-request': [], // Its Services are in the cluster.
   'shared-address': ['admin 192.168.10.210 all', 'web 192.168.10.210 all'],
   tenants: ['web 192.168.10.200 all', 'web 192.168.10.220 all'],
   'two-routers': ['web 203.0.113.1/32 router-a,router-b'],

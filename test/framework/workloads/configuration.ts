@@ -45,6 +45,9 @@ stringData: { password: ${password} }
 ---`
 }
 
+/** The metadata of a pool that refuses to take addresses from Services. */
+export const PROTECTED = 'labels: { metallb.io/protected: "true" }'
+
 export const LAYER_2 = layer2Yaml('lan', SERVICE_RANGE)
 export const POOL_SIX = layer2Yaml('six', SERVICE_RANGE6)
 /** Announces every pool. */

@@ -20,7 +20,7 @@ const QUESTIONS = {
   'guide/ingress': ['traefik', 'gateway api'],
   'guide/install': ['how to install with helm', 'instal'],
   'guide/layer2': ["why can't I ping the service", 'vlans'],
-  'guide/maintenance': ['drain a node before reboot', 'rotate memberlist key'],
+  'guide/maintenance': ['drain a node before reboot'],
   'guide/monitoring': ['web ui', 'grafana dashboard'],
   'guide/pools': ['dual-stack', 'pool per namespace'],
   'guide/requirements': ['which ports must be open in the firewall', 'does it work on wifi'],
@@ -29,6 +29,7 @@ const QUESTIONS = {
   'guide/switch': ['how to switch with Flux', 'migrate flux', 'migration from upstream', 'replace kube-vip'],
   'guide/troubleshooting': ['external ip not reachable', 'how to report a bug', 'troubleshoting'],
   'guide/upgrading': ['how do I uninstall metallb', 'rollback', 'backup'],
+  'reference/installation': ['rotate memberlist key'],
   'reference/metallbctl': ['metallbctl exit codes'],
 }
 

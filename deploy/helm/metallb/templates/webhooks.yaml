@@ -27,6 +27,7 @@ webhooks:
   {{- $write := list "CREATE" "UPDATE" }}
   {{- /* A profile that a BGPPeer names is kept. Without a controller it can go: who deletes the namespace deletes both. */}}
   {{- /* An update of a profile can only get a warning, so it needs no controller either. */}}
+  {{- /* For the same reason, a protected pool can be deleted while no controller answers. */}}
   {{- range $webhook := list
     (dict "name" "bgppeervalidationwebhook" "kind" "bgppeer" "resource" "bgppeers" "version" "v1beta2" "operations" $write)
     (dict "name" "bfdprofilevalidationwebhook" "kind" "bfdprofile" "resource" "bfdprofiles" "operations" (list "CREATE"))

@@ -1,7 +1,8 @@
 /** `metallbctl validate`: finds problems in files, in a cluster, or in a cluster after applying files. */
 
-import { print } from '../../../adapters/system/terminal.ts'
+import { print, printError } from '../../../adapters/system/terminal.ts'
 import type { BgpMode } from '../../../api/index.ts'
+import { counted } from '../../../core/text/words.ts'
 import { installationIn, readLive } from '../../../inspect/source/index.ts'
 import {
   type CheckOptions,
@@ -26,6 +27,7 @@ const FLAGS = {
   ...FILES,
   live: { type: 'boolean', help: 'check the configuration of the cluster' },
   diff: { type: 'boolean', help: 'show what applying the files would change in the cluster' },
+  strict: { type: 'boolean', help: 'also fail on a warning' },
   'bgp-mode': {
     type: 'string',
     default: 'native',
@@ -41,7 +43,10 @@ const FLAGS = {
 
 type Values = Given<typeof FLAGS>['values']
 
-/** Exit codes: 0 valid; 1 not valid; 2 a file is not readable; 3 usage; 4 the cluster does not answer. */
+/**
+ * Exit codes: 0 valid; 1 not valid, or a warning with `--strict`; 2 a file is not readable; 3 usage; 4 the cluster does
+ * not answer.
+ */
 export const VALIDATE: Command<typeof FLAGS> = {
   name: 'validate',
   forms: ['-f FILE|DIR|-…', '--live', '--diff -f FILE|DIR|-…'],
@@ -51,7 +56,11 @@ export const VALIDATE: Command<typeof FLAGS> = {
     const file = [...(values.file ?? []), ...positionals]
     if (values.diff ? values.live || file.length === 0 : Boolean(values.live) === file.length > 0)
       throw new UsageError('give files (-f), --live, or --diff with files')
-    return (await validate({ ...values, file })).valid ? EXIT.ok : EXIT.failed
+    const { valid, problems } = await validate({ ...values, file })
+    if (!valid) return EXIT.failed
+    if (!values.strict || problems.length === 0) return EXIT.ok
+    printError(`metallbctl validate: --strict fails on ${counted(problems.length, 'warning')}\n`)
+    return EXIT.failed
   },
 }
 

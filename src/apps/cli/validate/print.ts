@@ -70,14 +70,13 @@ export function verdictJson({ valid, problems, config, notes }: Verdict) {
   }
 }
 
-export function differenceText({ before, after, refused, changes, uncompared, config }: Difference): string {
+export function differenceText({ before, after, refused, changes, uncompared }: Difference): string {
   const lines = changes.flatMap(({ action, kind, namespace, name, diff }) => [
     style(`${action} ${kind} ${namespace}/${name}`, 'bold'),
     ...diff.map(colored),
   ])
   if (uncompared.length > 0) lines.push(`not compared, because values are encrypted: ${shortList(uncompared)}`)
   else if (changes.length === 0) lines.push('applying the files changes nothing')
-  if (config.length > 0) lines.push(style('resolved configuration', 'bold'), ...config.map(colored))
   if (refused) lines.push(style('the API server refuses the change', 'red'))
   else if (!before.valid)
     lines.push(

@@ -1,17 +1,10 @@
 /** Handles validation requests. */
-import {
-  type BGPPeerResource,
-  type ConfigSnapshot,
-  type IPAddressPoolResource,
-  isBeingDeleted,
-  namespaces,
-  type ParseOptions,
-} from '../../../api/index.ts'
+import { type BGPPeerResource, type ConfigSnapshot, isBeingDeleted, type ParseOptions } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
 import type { KubeObject, ResourceType } from '../../../core/kubernetes/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import { ENDPOINTS, type Endpoint, type Lists, TYPES } from './endpoints.ts'
-import { deletionWarnings, editWarnings, type PoolUsers } from './pool-users.ts'
+import { mayLose, type PoolUsers } from './losses.ts'
 import {
   admissionResponse,
   answerReview,
@@ -21,7 +14,7 @@ import {
   type ReviewResult,
   requestOf,
 } from './review.ts'
-import { ALLOWED, changedBy, decode, denied, validate } from './validate.ts'
+import { ALLOWED, decode, denied, validate } from './validate.ts'
 import { warningsAbout } from './warnings.ts'
 
 export interface AdmissionOptions {
@@ -33,8 +26,8 @@ export interface AdmissionOptions {
   readonly log: Logger
   /** Addresses that the cluster itself uses. A pool with such addresses is accepted with a warning. */
   readonly used?: (() => readonly UsedRange[]) | undefined
-  /** Absent if this process does not follow the Services. Pools are then edited and deleted without a warning. */
-  readonly poolUsers?: PoolUsers | undefined
+  /** Absent: pools are edited and deleted without a look at the Services. */
+  readonly poolUsers?: PoolUsers
 }
 
 const VERSIONS = ['admission.k8s.io/v1', 'admission.k8s.io/v1beta1']
@@ -76,11 +69,11 @@ async function decide(endpoint: Endpoint, request: Json, options: AdmissionOptio
     return denied(`resource must be created in ${options.namespace} namespace`)
   // If this were refused, the finalizers and the object would stay forever.
   if (operation === 'UPDATE' && (isBeingDeleted(object) || losesFinalizers(request))) return ALLOWED
-  if (operation === 'DELETE' && endpoint.own === 'pools') {
-    const users = isInNamespace(object, request, options) ? options.poolUsers : undefined
-    return { ...ALLOWED, warnings: users && deletionWarnings(object.metadata.name, users) }
-  }
   try {
+    if (operation === 'DELETE' && endpoint.own === 'pools')
+      return isInNamespace(object, request, options)
+        ? await mayLose({ before: object, after: undefined }, options)
+        : ALLOWED
     if (operation === 'DELETE') return mayDelete(object, await readAll(endpoint.reads, options))
     return await mayWrite(endpoint, object, options)
   } catch (error) {
@@ -93,28 +86,18 @@ async function mayWrite(endpoint: Endpoint, object: KubeObject, options: Admissi
   const stored = endpoint.onlyWarns ? {} : await readAll(endpoint.reads, options)
   const verdict = validate(endpoint, object, stored, options)
   if (!verdict.allowed) return verdict
+  const before = endpoint.own === 'pools' ? stored.pools?.find(pool => isSame(pool, object)) : undefined
+  const losses = before === undefined ? ALLOWED : await mayLose({ before, after: object }, options)
+  if (!losses.allowed) return losses
+  const { warnings = [] } = verdict
   // The other lists can only add a warning, so the request does not fail without them.
   const all = await withOtherLists(stored, object, options).catch(() => undefined)
-  if (all === undefined) return verdict
-  const { warnings = [] } = verdict
-  const losses = endpoint.own === 'pools' ? await lossWarnings(endpoint, object, all, options).catch(() => []) : []
-  const problems = warningsAbout(endpoint, object, all, options.parse, warnings)
-  return { ...verdict, warnings: [...losses, ...warnings, ...problems] }
+  const problems = all === undefined ? [] : warningsAbout(endpoint, object, all, options.parse, warnings)
+  return { ...verdict, warnings: [...(losses.warnings ?? []), ...warnings, ...problems] }
 }
 
-/** The list of Namespaces can be large, and matters only if the pool selects them by their labels. */
-async function lossWarnings(
-  endpoint: Endpoint,
-  pool: KubeObject & Partial<IPAddressPoolResource>,
-  stored: ConfigSnapshot,
-  options: AdmissionOptions,
-): Promise<string[]> {
-  const { name, namespace } = pool.metadata
-  const old = stored.pools?.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
-  if (old === undefined || options.poolUsers === undefined) return []
-  const selectsNamespaces = [old, pool].some(({ spec }) => spec?.serviceAllocation?.namespaceSelectors?.length)
-  const before = selectsNamespaces ? { ...stored, namespaces: await readList(namespaces, options) } : stored
-  return editWarnings(name, before, changedBy(endpoint, pool, before), options.poolUsers)
+function isSame({ metadata: one }: KubeObject, { metadata: other }: KubeObject): boolean {
+  return one.name === other.name && one.namespace === other.namespace
 }
 
 /** The list of Nodes can be large. It matters for the object's selectors, and for conflicts between advertisements. */

@@ -2,12 +2,18 @@
 import type { Address } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
 import { acceptsAsn, agreedHoldMs, type SessionStatus, type Settings } from '../../../protocols/bgp/index.ts'
+import { type AddressedPeer, settingsOf, targetOf } from './settings.ts'
 
 /** Everything that a session depends on. */
 export interface SessionNeeds {
   readonly settings: Settings
   readonly target: StreamTarget
   readonly sourceAddress?: Address
+}
+
+export function needsOf(peer: AddressedPeer, node: string, restarting = false, listens = false): SessionNeeds {
+  const settings = settingsOf(peer, node, restarting, listens)
+  return { settings, target: targetOf(peer), sourceAddress: peer.sourceAddress }
 }
 
 type Running = Pick<SessionStatus, 'agreed' | 'local'>

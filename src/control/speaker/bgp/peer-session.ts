@@ -12,22 +12,14 @@ import {
 } from '../../../protocols/bgp/index.ts'
 import type { BfdTest, RouterTest, SessionCause, SessionView } from '../../../speaker-api/index.ts'
 import type { WatchedPeer } from './bfd-state.ts'
-import { isSame, restartReasons, type SessionNeeds } from './changes.ts'
+import { isSame, needsOf, restartReasons, type SessionNeeds } from './changes.ts'
 import { interfaceOf, isOnLink, localAddresses, scopeOf } from './own-addresses.ts'
 import type { PeerContext } from './peer-context.ts'
 import { PeerWatch } from './peer-watch.ts'
 import { identify } from './router-id.ts'
 import { ANSWER_MS, testBfd, testRouter } from './router-test.ts'
 import { SessionReport, type Unsent } from './session-report.ts'
-import {
-  type AddressedPeer,
-  DEFAULT_LOCAL_PREF,
-  linkOf,
-  OTHER_FAMILY,
-  passwordProblem,
-  settingsOf,
-  targetOf,
-} from './settings.ts'
+import { type AddressedPeer, DEFAULT_LOCAL_PREF, linkOf, OTHER_FAMILY, passwordProblem, targetOf } from './settings.ts'
 import { dialFrom, withSource } from './source.ts'
 
 /** How often the message counters are read. */
@@ -231,8 +223,7 @@ export class PeerSession {
 
   #needs(peer: AddressedPeer): SessionNeeds {
     const { node, listenAt } = this.#context
-    const settings = settingsOf(peer, node, this.#restarting, listenAt !== undefined)
-    return { settings, target: targetOf(peer), sourceAddress: peer.sourceAddress }
+    return needsOf(peer, node, this.#restarting, listenAt !== undefined)
   }
 
   #make(): Session {

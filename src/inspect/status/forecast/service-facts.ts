@@ -1,5 +1,6 @@
 /** Finds the facts about each Service, with the decisions that the daemons and `plan` use. */
 import { parseService, type ServiceResource } from '../../../api/index.ts'
+import { predict } from '../../../control/shared/prediction/index.ts'
 import {
   type Admitted,
   admit,
@@ -13,7 +14,6 @@ import {
 import type { BgpAdvertisement } from '../../../core/config/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
 import type { Service } from '../../../core/kubernetes/service.ts'
-import { predict } from '../../plan/index.ts'
 import { leaseGrants } from '../../source/index.ts'
 import type { Observed } from '../observed.ts'
 import { parsedService } from '../services.ts'

@@ -7,7 +7,15 @@ import { SERVICE_RANGE } from '../../../../src/lab/index.ts'
 import { addressesOf, apply, kubectl, owner, plan, reach } from '../../../framework/kubernetes/cluster.ts'
 import { CONNECT_INTERVAL_MS, NewConnections } from '../../../framework/traffic/new-connections.ts'
 import { until } from '../../../framework/until.ts'
-import { bgpYaml, layer2Yaml, peerYaml, serviceYaml, webServers } from '../../../framework/workloads/index.ts'
+import {
+  layer2Yaml,
+  PROTECTED,
+  peerYaml,
+  poolYaml,
+  resourceYaml,
+  serviceYaml,
+  webServers,
+} from '../../../framework/workloads/index.ts'
 import { keepsRoute } from '../../shared/route-watch.ts'
 import type { Upstream } from './upstream.ts'
 
@@ -29,7 +37,9 @@ const RESPONSE_TIMEOUT_MS = 15_000
 export async function serve(upstream: Upstream): Promise<void> {
   await upstream.configure(
     layer2Yaml('lan', SERVICE_RANGE) +
-      bgpYaml('routed', `${ROUTED}/32`, 'autoAssign: false') +
+      // Upstream ignores the label, and it must hinder neither the switch nor the way back.
+      poolYaml('routed', `${ROUTED}/32`, 'autoAssign: false', PROTECTED) +
+      resourceYaml('BGPAdvertisement', 'routed', 'ipAddressPools: [routed]') +
       peerYaml('router', plan.router.address, 'password: secret'),
   )
   const services = BY_LAYER_2.map(name => serviceYaml(name, 'web')).join('')

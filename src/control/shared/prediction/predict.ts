@@ -1,16 +1,17 @@
 /** Calculates which addresses the controller would assign. */
-import { ADDRESS_SOURCES } from '../../control/shared/address-sources.ts'
 import {
+  type AddressSources,
   type AllocationResult,
   Allocator,
   allocationOrder,
   reconcileService,
   restoreAllocations,
   type UsedRange,
-} from '../../core/allocator/index.ts'
-import type { Pool } from '../../core/config/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
-import { handlesClass, type Service } from '../../core/kubernetes/service.ts'
+} from '../../../core/allocator/index.ts'
+import type { Pool } from '../../../core/config/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import { handlesClass, type Service } from '../../../core/kubernetes/service.ts'
+import { ADDRESS_SOURCES } from '../address-sources.ts'
 
 export interface Prediction {
   /** Every Service with its future addresses, in the given order. */
@@ -32,10 +33,8 @@ export function predict(
   grants = ADDRESS_SOURCES.grants,
   earlier: readonly Service[] = [],
 ): Prediction {
-  const allocator = new Allocator({ ...ADDRESS_SOURCES, grants })
-  allocator.setPools(pools, used)
   const ours = services.filter(service => handlesClass(service, lbClass))
-  restoreAllocations(allocator, beforeEdits(ours, earlier))
+  const allocator = restoredAllocator(pools, used, beforeEdits(ours, earlier), grants)
   // An edit may be what lets a Service keep its address in the new pools.
   const unrestored = ours.filter(({ key }) => allocator.allocationOf(key) === undefined)
   restoreAllocations(allocator, unrestored)
@@ -58,6 +57,34 @@ export function predict(
   const stillWaiting = ours.filter(({ key }) => allocator.rejoinWaits.of(key) !== undefined)
   runAll(stillWaiting, false)
   return { services: [...current.values()], allocator, outcomes }
+}
+
+/**
+ * By Service key: the addresses that it keeps with these pools. This is `predict` without the search for new addresses,
+ * which takes most of its time when a whole pool is renumbered, and which a webhook cannot wait for.
+ */
+export function keptAddresses(pools: readonly Pool[], services: readonly Service[]): Map<string, string[]> {
+  const allocator = restoredAllocator(pools, [], services, ADDRESS_SOURCES.grants)
+  const keptBy = (service: Service) => {
+    const held = allocator.allocationOf(service.key)?.addresses ?? []
+    // With only some of its addresses, a Service may get more of them back, or have to leave the pool.
+    const isUndecided = held.length > 0 && held.length < service.ingress.length
+    return isUndecided ? reconcileService(allocator, service).addresses : allocator.shownAs(held, service)
+  }
+  return new Map(services.map(service => [service.key, keptBy(service).map(formatAddress)]))
+}
+
+/** As after a start of the controller: each Service holds the addresses of its status that the pools allow. */
+function restoredAllocator(
+  pools: readonly Pool[],
+  used: readonly UsedRange[],
+  services: readonly Service[],
+  grants: AddressSources['grants'],
+): Allocator {
+  const allocator = new Allocator({ ...ADDRESS_SOURCES, grants })
+  allocator.setPools(pools, used)
+  restoreAllocations(allocator, services)
+  return allocator
 }
 
 /** The earlier version of each Service that has one, with the addresses of the present one. */
