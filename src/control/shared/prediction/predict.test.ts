@@ -24,7 +24,7 @@ const SERVICES = [
 ]
 const ENTRIES = [...SERVICES.flatMap(addressesOf), '192.0.2.9', '2001:db8::9'].map(ip => `${ip}-${ip}`)
 
-test('the webhook finds the same Services to lose an address as a plan does', () => {
+test('the webhook finds the same Services to lose an address as a plan does', async () => {
   const property = fc.property(fc.subarray(ENTRIES, { minLength: 1 }), entries => {
     const parsed = parseConfig({ pools: [pool('lan', entries) as never] })
     assert.ok('config' in parsed)
@@ -35,7 +35,7 @@ test('the webhook finds the same Services to lose an address as a plan does', ()
       assert.equal(loses(kept.get(before.key)!), loses(addressesOf(services[index]!)), before.key)
     }
   })
-  fc.assert(property, { numRuns: 300 })
+  await fc.assert(property, { numRuns: 300 })
 })
 
 test('a lost address is paired with a new one of its family', () => {

@@ -60,17 +60,12 @@ export function predict(
 }
 
 /**
- * By Service key: the addresses that it keeps with these pools. This is `predict` without the search for new addresses,
- * which takes most of its time when a whole pool is renumbered, and which a webhook cannot wait for.
+ * By Service key: the addresses that it holds after the first step of `predict`, which decides whether it loses any.
+ * The search for new addresses takes most of the time when a whole pool is renumbered, and a webhook does not need it.
  */
 export function keptAddresses(pools: readonly Pool[], services: readonly Service[]): Map<string, string[]> {
   const allocator = restoredAllocator(pools, [], services, ADDRESS_SOURCES.grants)
-  const keptBy = (service: Service) => {
-    const held = allocator.allocationOf(service.key)?.addresses ?? []
-    // With only some of its addresses, a Service may get more of them back, or have to leave the pool.
-    const isUndecided = held.length > 0 && held.length < service.ingress.length
-    return isUndecided ? reconcileService(allocator, service).addresses : allocator.shownAs(held, service)
-  }
+  const keptBy = (service: Service) => allocator.shownAs(allocator.allocationOf(service.key)?.addresses ?? [], service)
   return new Map(services.map(service => [service.key, keptBy(service).map(formatAddress)]))
 }
 
