@@ -5,8 +5,15 @@
 
 /** On the agent's probe port. */
 export const AGENT_PROBLEMS_PATH = '/problems'
+/** With `?known=true` or `?known=false`, the answer waits until it differs from that, or for `AGENT_KEEPING_HOLD_MS`. */
 export const AGENT_KEEPING_PATH = '/keeping'
+export const AGENT_KEEPING_HOLD_MS = 15_000
+/** With `?after=` and a `HandoverCause`. The answer waits until the rules have the connections of all other nodes. */
+export const AGENT_RULES_PATH = '/rules'
 export const AGENT_PROBLEMS_ANNOTATION = 'metallb.io/node-agent-problems'
+
+/** After the `return` of a link, the agent may have missed what other nodes have said about their connections. */
+export type HandoverCause = 'move' | 'return'
 
 export interface AgentProblem {
   /** Its name in Helm's values. */

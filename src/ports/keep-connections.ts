@@ -61,6 +61,8 @@ export interface PassingKernel {
   install(rules: PassingRules): void
   /** False if another program has removed or replaced the rules. */
   isIntact(): boolean
+  /** The listener is called when any program has changed nftables, so that the rules may no longer be intact. */
+  onRulesetChange(listener: () => void): void
   /** Call it before `install`. Returns the function that ends the calls. */
   watch(listener: (event: PassingEvent) => void): () => void
   /** Where the node has had a connection. The kernel adds to them. */

@@ -1,6 +1,17 @@
 /** The part that answers ARP and NDP. It runs apart from the control plane, which only gives it the desired table. */
 import type { Address, Mac } from '../core/ip/index.ts'
 
+/** The time limits of a hand-over between two living nodes. */
+export const HANDOVER_MS = {
+  /** How long the node that gains an address waits for its node agent. */
+  agent: 4000,
+  /**
+   * How long the node that loses it goes on answering. That outlasts the wait of a returning node: 2 s for the other
+   * speakers and the API server, and then the time for its agent.
+   */
+  answers: 7000,
+} as const
+
 export interface AnnouncedAddress {
   readonly address: Address
   /** Names of the interfaces to answer on, or every usable one. */
@@ -16,8 +27,6 @@ export interface AnnouncedAddress {
    * The MACs of the previous owner whose speaker is absent. Meanwhile replies name the one that answers on the link.
    */
   readonly previousMacs?: readonly Mac[]
-  /** This node takes the address back, so gratuitous packets wait only for its release. */
-  readonly isReclaimed?: boolean
 }
 
 /** A node that owned addresses before. Its kernel may still forward, and answers for the node's own addresses. */
@@ -31,9 +40,14 @@ export interface Layer2Responder {
   /**
    * Replaces the whole table; it has one row for each address. Addresses that are new or gained an interface are
    * announced by gratuitous packets, if necessary after one of their previous owners stops forwarding. Addresses that
-   * are gone are no longer answered once the promise resolves.
+   * are gone are no longer answered once the promise resolves, unless they are `handedOver` to another node. Those are
+   * answered until that node is heard to answer, or for `HANDOVER_MS.answers`.
    */
-  update(table: readonly AnnouncedAddress[], previousOwners?: readonly PreviousOwner[]): Promise<void>
+  update(
+    table: readonly AnnouncedAddress[],
+    previousOwners?: readonly PreviousOwner[],
+    handedOver?: readonly Address[],
+  ): Promise<void>
   /**
    * This speaker stops. Resolves when the responder is ready to release addresses to new owners: now other speakers may
    * learn that this one stops. `released` resolves when each address has a new owner, after a second at the latest.
@@ -60,6 +74,7 @@ export interface AddressClaims {
   reannounce(address: Address): void
   /**
    * Sends an ARP or NDP request for the address on the interface. Resolves with the MACs of other hosts that answered.
+   * A speaker that is handing the address over does not answer.
    */
   whoHas(address: Address, on: string): Promise<readonly Mac[]>
 }
@@ -73,7 +88,10 @@ export interface GratuitousRepetitions {
 }
 
 export interface AddressScans {
-  /** Sends one request for each address on the interface with this index. Resolves with those without an answer. */
+  /**
+   * Sends one request for each address on the interface with this index. Resolves with those without an answer. As with
+   * `whoHas`, a speaker that is handing an address over does not answer.
+   */
   findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]>
 }
 

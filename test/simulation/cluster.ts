@@ -74,7 +74,13 @@ export class Cluster {
     }
   }
 
+  #delayAgents({ on }: Fault): void {
+    for (const node of on) this.#machines.get(node)?.agent.delay(this.world.setup.agentDelayMs ?? 0)
+  }
+
   readonly #actions: Partial<Record<FaultKind, Action>> = {
+    'link-down': fault => () => this.#delayAgents(fault),
+    'node-hangs': fault => () => this.#delayAgents(fault),
     rollout: () => {
       this.#outdated = [...this.world.setup.nodes]
     },

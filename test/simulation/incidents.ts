@@ -4,11 +4,11 @@ import { electionOrder } from '../../src/core/election/index.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import type { FaultKind } from '../framework/faults/kinds.ts'
 import { Dice, type ScheduledFault, scheduleOf } from '../framework/faults/scenario.ts'
+import { linkFlap, pause } from '../framework/faults/short-faults.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { cannotReceive, cannotSend } from './one-way.ts'
 import { KINDS, type Scenario } from './scenario.ts'
 import { plainSetup, type ServicePlan, type Setup, servicePlan } from './setup.ts'
-import { linkFlap, pause } from './short-faults.ts'
 
 const SERVICES: ServicePlan[] = [
   servicePlan(0, 'arp', 'Local'),

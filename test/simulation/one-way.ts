@@ -1,6 +1,7 @@
 /** A node keeps its link, and loses all frames in one direction: also those of the client and of the API server. */
-import { API_SERVER, type Fault } from '../framework/faults/kinds.ts'
+import type { Fault } from '../framework/faults/kinds.ts'
 import { Dice } from '../framework/faults/scenario.ts'
+import { allExcept } from '../framework/faults/short-faults.ts'
 import type { Scenario } from './scenario.ts'
 
 const ONE_WAY_STREAM = 0x165667b1
@@ -22,8 +23,4 @@ export function cannotSend(node: string, nodes: readonly string[]): Omit<Fault, 
 
 export function cannotReceive(node: string, nodes: readonly string[]): Omit<Fault, 'id'> {
   return { kind: 'one-way-loss', on: allExcept(node, nodes), towards: [node] }
-}
-
-export function allExcept(node: string, nodes: readonly string[]): string[] {
-  return [...nodes.filter(other => other !== node), 'client', 'router', API_SERVER]
 }

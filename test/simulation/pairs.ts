@@ -1,11 +1,11 @@
 /** Each lasting fault with each short one on top. In random schedules, faults seldom overlap for long enough. */
 import { type Fault, PORTS } from '../framework/faults/kinds.ts'
+import { linkFlap, pause } from '../framework/faults/short-faults.ts'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { afterCalm, healthyCluster } from './incidents.ts'
 import { cannotReceive, cannotSend } from './one-way.ts'
 import type { Scenario } from './scenario.ts'
 import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from './setup.ts'
-import { linkFlap, pause } from './short-faults.ts'
 
 /** `node` owns an address, and `others` are the remaining nodes. */
 type Faults = (node: string, others: readonly string[]) => Omit<Fault, 'id'>[]

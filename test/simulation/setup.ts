@@ -29,6 +29,8 @@ export interface Setup extends Options {
   readonly removeBackendEndpoints?: boolean
   /** A stateful firewall admits heartbeats only as replies. */
   readonly heartbeatsPassAsReplies?: boolean
+  /** After a link flap or a hang, the node's agent gets no processor for so long. */
+  readonly agentDelayMs?: number
   /** The nodes that run upstream's speaker. */
   readonly upstream?: readonly string[]
 }
@@ -85,6 +87,7 @@ export const DEFAULT_OPTIONS = {
 export const HIGH_AVAILABILITY = {
   ...DEFAULT_OPTIONS,
   keepConnections: true,
+  agentDelayMs: 1000,
   noFailBack: true,
   fastEndpointRemoval: true,
   removeBackendEndpoints: true,

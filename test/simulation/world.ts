@@ -34,8 +34,6 @@ export const UNOBSERVED = {
 
 export class World {
   readonly setup: Setup
-  /** By node: why its agent does not keep connections. */
-  readonly agentProblems = new Map<string, string>()
   readonly scheduler = new Scheduler()
   readonly dice: Dice
   readonly clocks: WallClocks

@@ -15,7 +15,7 @@ export interface ProbeOptions {
   /** The checks of `/readyz`, by name. `/healthz` only shows that the process answers. */
   readonly readyz: HealthChecks
   /** Further GET handlers by path. They need no authorisation. */
-  readonly routes?: Readonly<Record<string, () => Promise<Answer>>>
+  readonly routes?: Readonly<Record<string, (query: URLSearchParams) => Promise<Answer>>>
 }
 
 interface Line {
@@ -32,7 +32,9 @@ export class ProbeServer implements Task {
 
   constructor(options: ProbeOptions) {
     this.#options = options
-    this.server = openServer(async url => (await options.routes?.[url.pathname]?.()) ?? this.#answer(url))
+    this.server = openServer(
+      async url => (await options.routes?.[url.pathname]?.(url.searchParams)) ?? this.#answer(url),
+    )
   }
 
   /** The port in use, if 0 was requested. */

@@ -8,6 +8,7 @@ import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
 import {
   AGENT_KEEPING_PATH,
+  AGENT_RULES_PATH,
   agentKeeping,
   bgpAdvertisements,
   bgpPeers,
@@ -104,8 +105,16 @@ function keepConnections({ flags }: AgentPlatform): AgentFeature {
         const { kind, message } = options.dataPlane.current()
         return asJson(kind === 'netfilter' ? await keeping.connections() : { unknown: message })
       }
-      const state = async () => asJson(agentKeeping(keeping.whyNotKeeping()))
-      return { tasks: [keeping], probeRoutes: { [CONNECTIONS_PATH]: connections, [AGENT_KEEPING_PATH]: state } }
+      const state = async (query: URLSearchParams) => {
+        if (query.get('known')) await keeping.whenKeepingDiffers(query.get('known') === 'true')
+        return asJson(agentKeeping(keeping.whyNotKeeping()))
+      }
+      const rules = async (query: URLSearchParams) => {
+        await keeping.updateRules(query.get('after') === 'return' ? 'return' : 'move')
+        return { body: 'ok' }
+      }
+      const probeRoutes = { [CONNECTIONS_PATH]: connections, [AGENT_KEEPING_PATH]: state, [AGENT_RULES_PATH]: rules }
+      return { tasks: [keeping], probeRoutes }
     },
   }
 }

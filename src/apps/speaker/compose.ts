@@ -74,7 +74,7 @@ function composeAnnouncing(parts: SpeakerParts, features: readonly SpeakerFeatur
     nodes: caches.nodes,
     membership,
     lifecycle: parts.lifecycle,
-    verdicts: parts.verdicts,
+    links: parts.responder,
     protocols: [parts.bgpSide.bgp, parts.layer2Side.layer2],
     onProgress: parts.membershipSide.onProgress,
     plan: {

@@ -70,7 +70,7 @@ export const speakerFlags = {
   'node-agent-port': {
     type: 'int',
     default: 17474,
-    help: "the node agent's --health-probe-port, where the speaker reads its problems to report them; 0: off",
+    help: "the node agent's --health-probe-port, where the speaker reads its state and waits for its rules; 0: off",
   },
   'avoid-dead-nodes-port': {
     type: 'int',

@@ -1,7 +1,8 @@
 /** The parts of the speaker that its features build on: caches, membership, responder and the two protocols. */
 
-import { DataPlaneDetector, httpGet } from '../../control/shared/data-plane/index.ts'
+import { DataPlaneDetector, httpGet, localGet } from '../../control/shared/data-plane/index.ts'
 import { RetainedNodes, SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
+import { agentRulesUpdater } from '../../control/speaker/forwarding/index.ts'
 import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
 import { Lifecycle, PauseDetector } from '../../control/speaker/lifecycle/index.ts'
 import { isKubeProxy } from '../../core/kubernetes/data-plane.ts'
@@ -43,9 +44,10 @@ export function composeParts(platform: SpeakerPlatform) {
   })
   const bgpSide = composeBgp(platform, responder, lifecycle)
   const caches = cachesOf(platform.informers, platform.namespace, flags['node-name'])
+  const get = httpGet(host.streams, clock)
   const dataPlane = new DataPlaneDetector({
     healthPort: readHealthAddress(flags),
-    get: httpGet(host.streams, clock),
+    get,
     hasInterface: name => responder.current().some(link => link.name === name),
     clock,
   })
@@ -60,6 +62,8 @@ export function composeParts(platform: SpeakerPlatform) {
       isKubeProxy(dataPlane.current()) && membership.reports().get(flags['node-name'])?.forwarding === 'confirmed',
     clock,
   })
+  const agent = flags['node-agent-port'] === 0 ? undefined : localGet(get, flags['node-agent-port'])
+  const keepsConnections = flags['keep-connections-port'] !== 0
   const layer2Side = composeLayer2({
     node: flags['node-name'],
     responder,
@@ -72,7 +76,8 @@ export function composeParts(platform: SpeakerPlatform) {
     lifecycle,
     pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
-    keepsConnections: flags['keep-connections-port'] !== 0,
+    keepsConnections,
+    updateAgentRules: keepsConnections && agent ? agentRulesUpdater(agent, log) : undefined,
     repliesWithPreviousMac: flags['reply-with-previous-mac'],
     recorder: platform.recorder,
     metrics: platform.metrics,
@@ -91,6 +96,7 @@ export function composeParts(platform: SpeakerPlatform) {
     verdicts,
     blockedChecks: composeBlockedChecks(platform, { verdicts, caches, heartbeatPort }),
     dataPlane,
+    agent,
     bindAddress,
     neighborRefresh: membershipSide.refreshNeighbors?.(responder),
     subnets: membershipSide.watchSubnets?.(responder, excludes),

@@ -25,8 +25,6 @@ export interface ClusterState {
   readonly lostNodes?: ReadonlySet<string>
   /** This speaker's node, while it lacks the API server. */
   readonly nodeWithoutApi?: string | undefined
-  /** This speaker started together with all others, so none has answered for it meanwhile. */
-  readonly isColdStart?: boolean
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */
   readonly interfaces?: ReadonlyMap<string, ReadonlySet<string>>
   /**

@@ -61,6 +61,12 @@ export interface Layer2Decision {
   readonly winsWithoutRecord: boolean
   /** Whether any node is elected. */
   readonly hasOwner: boolean
+  /** If another node wins: some nodes of which it is one. Finding the winner itself would take long. */
+  readonly ownerAmong: ReadonlySet<string> | undefined
+  /** Another node wins, and this one could serve the clients until that node answers. */
+  readonly mayHandOver: boolean
+  /** The nodes that can serve the Service, also those that are passed over. */
+  readonly candidates: ReadonlySet<string>
   readonly dependsOn: Dependency
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
@@ -177,6 +183,9 @@ export class Layer2Planner {
       losesElection: mayTakeOver && losesElection && silentOwner === undefined,
       winsWithoutRecord: !wins && this.#winsWithoutRecord(node, election, better),
       hasOwner: election.candidates.size > 0,
+      ownerAmong: wins ? undefined : ownerAmong(election, better),
+      mayHandOver: !wins && eligibility.candidates.has(node) && !this.#state.minorities?.has(node),
+      candidates: eligibility.candidates,
       dependsOn: withheld.size > 0 || silentOwner ? 'all' : dependency,
       withheld,
       warnings: announces ? this.#candidates.warningsFor(node, election.announceable) : [],
@@ -361,6 +370,11 @@ export class Layer2Planner {
     for (const key of services) this.#elections.set(key, election)
     return election
   }
+}
+
+function ownerAmong({ candidates }: GroupElection, better: Rank['better']): ReadonlySet<string> | undefined {
+  if (better?.length === 1) return new Set(better)
+  return candidates.size > 0 ? candidates : undefined
 }
 
 function onlyOf(nodes: readonly string[] | undefined): string | undefined {

@@ -29,7 +29,6 @@ function plannerOf(stopped: string[], scenario: Scenario = {}, more: Partial<Clu
   const admitted = admit(state.service, state.config) as Admitted
   return {
     stoppedBefore: (node: string) => planner.stoppedBefore(node, admitted),
-    interimOwnerOf: (node: string) => planner.interimOwnerOf(node, admitted),
   }
 }
 
@@ -42,12 +41,6 @@ test('clients may know the stopped nodes that come earlier in the election', () 
   assert.deepEqual(plannerOf([A, C]).stoppedBefore(B), [A])
   assert.deepEqual(plannerOf([A], { nodes: [aNode(A), drained(B), drained(C)] }).stoppedBefore(B), [A])
   assert.deepEqual(plannerOf([A, B], firstIs({ ready: false })).stoppedBefore(C), [B])
-})
-
-test('the interim owner is the first of the other speakers', () => {
-  assert.deepEqual(NODES.map(plannerOf([]).interimOwnerOf), [B, A, A])
-  assert.equal(plannerOf([B, C]).interimOwnerOf(A), undefined)
-  assert.equal(plannerOf([], { members: undefined }).interimOwnerOf(A), undefined)
 })
 
 test('a speaker that is back is still the previous owner while its first check is pending', () => {

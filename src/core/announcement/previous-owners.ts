@@ -54,17 +54,6 @@ export class PreviousOwnerPlanner {
     const owners = this.#state.options.balanced ? before.slice(0, 1) : before
     return owners.filter(name => this.#stopped.has(name))
   }
-
-  /**
-   * The node that owns the address while the given node's speaker is absent; undefined if no other node can announce
-   * it.
-   */
-  interimOwnerOf(node: string, admitted: Admitted): string | undefined {
-    const { members, isColdStart } = this.#state
-    if (isColdStart) return undefined
-    if (members === undefined) return undefined // without membership nobody knows which speakers run
-    return new Layer2Planner(withoutSpeaker(node, this.#state)).orderOf(admitted)[0]
-  }
 }
 
 /** The node that would own the address without its owner; undefined if it is deprioritized, as a drained node is. */

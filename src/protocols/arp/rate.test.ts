@@ -260,7 +260,7 @@ for (const count of [1, 2, 5, 8]) {
       responder.setInterfaces([{ ...ETH0, carrier: false }], now)
       responder.setInterfaces([ETH0], now)
       responder.setTime(now)
-      for (const key of responder.addresses.keys()) responder.request(1, key, count)
+      for (const key of responder.addresses.keys()) responder.request(1, key, count, 'all hosts')
       responder.query('eth0', number('192.168.1.9'))
       responder.repeat([...responder.addresses.keys()], now)
       run(now, now + 300)
@@ -290,7 +290,7 @@ test('by default repetitions leave room for the addresses that come later, one b
 
 test('by default a scan for 1,000 addresses does not wait', () => {
   const { responder } = byDefault()
-  assert.ok(claims(1000).every(([key]) => responder.request(1, key, 1000) === 'sent'))
+  assert.ok(claims(1000).every(([key]) => responder.request(1, key, 1000, 'all hosts') === 'sent'))
 })
 
 for (const code of ['EWOULDBLOCK', 'ENOBUFS']) {

@@ -15,8 +15,6 @@ export interface AnnouncedOn {
   readonly previousOwners?: readonly string[]
   /** The MACs of the one that clients are to stay with. */
   readonly previousMacs?: readonly Mac[]
-  /** This node takes the address back, so gratuitous packets wait only for its release. */
-  readonly isReclaimed?: boolean
 }
 
 /** What packets say about the interface that sends them. */

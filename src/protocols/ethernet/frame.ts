@@ -54,3 +54,8 @@ export function payloadOffset(bytes: Uint8Array, length: number, etherType: numb
   }
   return -1
 }
+
+/** The lowest bit of the first byte marks broadcast and multicast (IEEE 802.3 section 3.2.3). */
+export function isUnicast(frame: Uint8Array): boolean {
+  return (frame[0]! & 1) === 0
+}

@@ -1,5 +1,5 @@
 export { MAX_HOPS } from './chain.ts'
-export { EVIDENCE_MS, HolderLink, PERIOD_MS } from './link.ts'
+export { ANSWER_TICKS, EVIDENCE_MS, HolderLink, PERIOD_MS } from './link.ts'
 export {
   decodeMessage,
   ECHO_ADDRESS_OFFSET,

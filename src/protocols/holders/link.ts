@@ -33,6 +33,8 @@ const IDLE_PERIODS = 6
 const MAX_PERIODS_WITHOUT_NEIGHBOR = 2 * IDLE_PERIODS + 1
 /** Requests, and the claims that answer them, are sent at most once in so many ticks. */
 const REQUEST_TICKS = 4
+/** A request leaves in the next tick. Its answers have arrived when this many ticks have passed. */
+export const ANSWER_TICKS = REQUEST_TICKS + 2
 /** After a change the messages are repeated for so long, because a link may be just coming back. */
 const BURST_TICKS = 20
 const MAX_UNHEARD_ROUNDS = 20
@@ -57,6 +59,8 @@ export class HolderLink {
   /** Up to these ticks, claims and requests are sent without a further reason. */
   #claimsEnd = 0
   #requestsEnd = BURST_TICKS
+  /** Up to this tick, there may be holders of which this node has not heard. */
+  #listeningEnd = 0
   #areClaimsDue = true
   #wasAsked = false
   #unheardRounds = 0
@@ -79,6 +83,11 @@ export class HolderLink {
 
   get hasClaims(): boolean {
     return this.#held.length > 0
+  }
+
+  /** A holder may be missing from `routes`: its answer to a request or to the first probes has yet to arrive. */
+  get isLearning(): boolean {
+    return this.#ticks < this.#listeningEnd || this.#hasPeer(peer => peer.isJustFound)
   }
 
   get hasOverduePeer(): boolean {
@@ -146,6 +155,13 @@ export class HolderLink {
     this.checkHolders()
     this.#requestsEnd = this.#ticks + BURST_TICKS
     if (this.hasClaims) this.#claimsEnd = this.#ticks + BURST_TICKS
+  }
+
+  /** This node has not heard the link for a while. It asks for all claims at once, and listens for the answers. */
+  listenAfterReturn(): void {
+    this.exchangeClaims()
+    this.#nextRequestTick = this.#ticks
+    this.#listeningEnd = this.#ticks + ANSWER_TICKS
   }
 
   /** Takes over a holder from the previous process. Its own process may be restarting too, and send no claims. */

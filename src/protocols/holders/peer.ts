@@ -22,6 +22,8 @@ const MAX_SILENT_TICKS = 42
 const MAX_UNPROVEN_TICKS = MAX_SILENT_TICKS - 8
 /** So many probes with a foreign source are lost, while the others return, before the cause is taken to be a filter. */
 const MAX_LOST_PROBES = 11
+/** A new holder answers the first probes within this many ticks, if it ever does. */
+const FIRST_PROBE_TICKS = 3
 /** Finds a filter that was added or removed. */
 const FILTER_CHECK_PERIODS = 6
 /** The periods of two nodes are not aligned, so a single one may end without a claim. */
@@ -36,6 +38,7 @@ export class Peer {
   /** The round in which each address was last claimed. */
   readonly #claims = new Map<bigint, number>()
   #round = 0
+  #ticks = 0
   #hasClaimed = false
   /** What the probes with a foreign source have shown. */
   #path: 'new' | 'reachable' | 'filtered' = 'new'
@@ -58,6 +61,10 @@ export class Peer {
   /** `filtered`: only the probes with this node's own source return. `dead`: none does. */
   get state(): 'new' | 'reachable' | 'filtered' | 'dead' {
     return this.#silentTicks > MAX_SILENT_TICKS ? 'dead' : this.#path
+  }
+
+  get isJustFound(): boolean {
+    return this.#path === 'new' && this.#ticks < FIRST_PROBE_TICKS
   }
 
   get awaitsClaim(): boolean {
@@ -133,6 +140,7 @@ export class Peer {
 
   /** `isLinkProven`: this node's own link is known to work. Returns whether to send a probe now. */
   tick(isLinkProven: boolean): boolean {
+    this.#ticks++
     if (this.#hasClaimed) this.#endRound()
     const count = (ticks: number) => (isLinkProven ? ticks + 1 : Math.min(ticks + 1, MAX_UNPROVEN_TICKS))
     if (this.#awaitsClaim) this.#ticksWithoutClaim = count(this.#ticksWithoutClaim)

@@ -64,6 +64,7 @@ export interface ResponderClientOptions {
 interface Update {
   readonly rows: readonly AnnouncedAddress[]
   readonly previousOwners: readonly PreviousOwner[]
+  readonly handedOver: readonly Address[]
   /** Callers of `update` that wait for the result. */
   readonly waiting: readonly Waiting[]
 }
@@ -157,9 +158,18 @@ export class ResponderClient
     return this.#thread.isRunning ? true : 'the layer 2 responder is being restarted'
   }
 
-  update(rows: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Promise<void> {
+  update(
+    rows: readonly AnnouncedAddress[],
+    previousOwners: readonly PreviousOwner[] = [],
+    handedOver: readonly Address[] = [],
+  ): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#pending = { rows, previousOwners, waiting: [...(this.#pending?.waiting ?? []), { resolve, reject }] }
+      this.#pending = {
+        rows,
+        previousOwners,
+        handedOver: [...(this.#pending?.handedOver ?? []), ...handedOver],
+        waiting: [...(this.#pending?.waiting ?? []), { resolve, reject }],
+      }
       this.#sendPending()
     })
   }
@@ -264,10 +274,10 @@ export class ResponderClient
 
   #sendPending(): void {
     if (!this.#thread.isRunning || this.#sent !== undefined || this.#pending === undefined) return
-    const { rows, previousOwners, waiting } = this.#pending
+    const { rows, previousOwners, handedOver, waiting } = this.#pending
     this.#pending = undefined
     try {
-      const { parts, freed } = this.#table.replace(rows, previousOwners)
+      const { parts, freed } = this.#table.replace(rows, previousOwners, handedOver)
       this.#sent = { id: ++this.#lastId, waiting, freed }
       this.#sendParts(parts)
     } catch (error) {

@@ -1,7 +1,7 @@
 /**
- * A link that returns stays paused until the speaker has found the others, which takes seconds on a busy node. After
- * a reboot of the switch all nodes would be silent for that time. So this thread asks for the addresses that it had
- * when the carrier went. If no other node has taken any of them, it answers for them in spite of the pause.
+ * A link that returns stays paused until the speaker has caught up, which can take seconds. The addresses that no other
+ * node has taken meanwhile must not wait for that. So this thread asks for those that it had when the carrier went, and
+ * answers for the unanswered ones in spite of the pause.
  */
 import { matches } from '../ethernet/index.ts'
 import type { InterfaceChange, LinkRecord } from './interface-table.ts'
@@ -70,20 +70,31 @@ export class FormerAddresses {
     this.#apply(link)
   }
 
-  /** Mostly only this node was cut off. The first request shows that, and saves the others. */
   #startScan(link: LinkState): void {
     const keys = this.#pausedRows(link).map(([key]) => key)
-    link.at = keys.length === 0 ? 'up' : 'scanning'
-    link.former = new Set(keys)
-    if (keys.length === 0) return
-    this.#ifUnanswered(link, keys.slice(0, 1), () => this.#ifUnanswered(link, keys, () => this.#resume(link)))
+    link.at = 'scanning'
+    this.#scan(link, keys)
   }
 
-  #ifUnanswered(link: LinkState, keys: readonly Key[], next: () => void): void {
-    link.cancelScan = this.#options.scans.start(link.index, keys, unanswered => {
-      if (unanswered.length === keys.length) next()
-      else this.#endScan(link)
+  /**
+   * A frame may be lost, and an address must not be taken from a node that serves it. So the unanswered addresses are
+   * asked for again. If nobody has answered at all, one of them is enough, which keeps to the limit of ARP inspection.
+   */
+  #scan(link: LinkState, keys: readonly Key[]): void {
+    this.#findUnanswered(link, keys, unanswered => {
+      const repeated = unanswered.length === keys.length ? keys.slice(0, 1) : unanswered
+      this.#findUnanswered(link, repeated, stillUnanswered => {
+        const answered = new Set(repeated).difference(new Set(stillUnanswered))
+        link.former = new Set(unanswered).difference(answered)
+        if (answered.size === 0) this.#resume(link)
+        else this.#scan(link, [...link.former])
+      })
     })
+  }
+
+  #findUnanswered(link: LinkState, keys: readonly Key[], done: (unanswered: Key[]) => void): void {
+    if (keys.length === 0) this.#endScan(link)
+    else link.cancelScan = this.#options.scans.start(link.index, keys, 'all hosts', done)
   }
 
   #endScan(link: LinkState): void {

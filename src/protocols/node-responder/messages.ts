@@ -65,9 +65,10 @@ export interface TableChange {
   /** For each of them its index in `previousMacLists`. */
   readonly previousMacsOf: readonly number[]
   readonly previousMacLists: readonly (readonly Mac[])[]
-  readonly isReclaimed: readonly boolean[]
   /** Addresses no longer announced. */
   readonly removed: readonly Key[]
+  /** Those of them that another node has won. */
+  readonly handedOver: readonly Key[]
   /** Own addresses of all previous owners in the whole table. */
   readonly previousOwners: readonly (readonly [node: string, addresses: readonly Key[]])[]
 }
@@ -81,7 +82,6 @@ export function announcedAddressesOf(change: TableChange): Row[] {
       slot: change.slots[index]!,
       previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
       previousMacs: change.previousMacLists[change.previousMacsOf[index]!]!,
-      isReclaimed: change.isReclaimed[index]!,
     },
   ])
 }

@@ -42,6 +42,10 @@ const LINES_PER_SECOND = 100
 const RELEASE_MS = 1000
 /** How long they have to ask on further interfaces, once each address was released on one. */
 const OTHER_INTERFACES_MS = 50
+/** If this thread has stood still for so long, other nodes may have taken its addresses. */
+const PAUSE_MS = 400
+/** A thread that is late again and again lacks a processor. If it dropped its requests each time, it would answer none. */
+const MIN_BETWEEN_PAUSES_MS = 5000
 
 type Sockets<K, L extends Link> = Pick<NeighborResponderOptions<K, L>, 'open' | 'watch' | 'unwatch'>
 
@@ -74,8 +78,8 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   readonly #claims = new ClaimCounter(LINES_PER_SECOND)
   readonly #silent = new SilentLinks()
   readonly #protocols = { arp: new ArpProtocol(), ndp: new NdpProtocol() }
-  readonly #scans = new Scans((link, key, size) =>
-    isIPv4(key) ? this.#arp.request(link, key, size) : this.#ndp.request(link, key, size),
+  readonly #scans = new Scans((link, key, size, asks) =>
+    isIPv4(key) ? this.#arp.request(link, key, size, asks) : this.#ndp.request(link, key, size, asks),
   )
   readonly #former = new FormerAddresses({
     scans: this.#scans,
@@ -86,6 +90,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   /** Changes of interfaces that the main thread has not got yet. */
   #unsentChanges: readonly InterfaceChange[] = []
   #nowMs = 0
+  #pausedMs = -Infinity
   #retryAt = Infinity
   #releasedAt = Infinity
   #releaseUntil = Infinity
@@ -113,11 +118,14 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#responders = [this.#arp, this.#ndp]
   }
 
-  /** Call it after a sleep, before frames are received. */
-  setTime(now: number): void {
+  /** Call it after a sleep, before frames are received. `lateMs` is by how much the thread has overslept. */
+  setTime(now: number, lateMs = 0): void {
     this.#nowMs = now
     this.#arp.setTime(now)
     this.#ndp.setTime(now)
+    if (lateMs < PAUSE_MS || now - this.#pausedMs < MIN_BETWEEN_PAUSES_MS) return
+    this.#pausedMs = now
+    for (const responder of this.#responders) responder.dropBacklog()
   }
 
   /** `changes` lead from the previous interfaces to these. */
@@ -149,7 +157,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
         break
       }
       case 'scan':
-        this.#scans.start(message.link, message.keys, unanswered =>
+        this.#scans.start(message.link, message.keys, 'owners', unanswered =>
           post({ kind: 'scanned', id: message.id, unanswered }),
         )
         break
@@ -229,7 +237,10 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     const targets = change.previousOwners
     this.#arp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv4)])))
     this.#ndp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv6)])))
-    this.#setRows(this.#former.amend(announcedAddressesOf(change)), change.removed, now)
+    for (const key of change.handedOver.filter(isIPv4)) this.#arp.handOver(key, now)
+    for (const key of change.handedOver.filter(isIPv6)) this.#ndp.handOver(key, now)
+    const removed = new Set(change.removed).difference(new Set(change.handedOver))
+    this.#setRows(this.#former.amend(announcedAddressesOf(change)), [...removed], now)
   }
 
   #setRows(rows: readonly Row[], removed: readonly Key[], now: number): void {

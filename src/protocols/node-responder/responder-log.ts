@@ -46,7 +46,7 @@ export function responderLogLine(
 }
 
 export function resumedLogLine(name: string, addresses: number): LogLine {
-  const msg = 'the link is back and no other node has taken its service IPs: announcing them again'
+  const msg = 'the link is back: announcing the service IPs that no other node has taken'
   return { level: 'info', fields: { event: 'linkResumed', interface: name, addresses, msg } }
 }
 

@@ -1,3 +1,4 @@
+import type { Asked } from '../responder/index.ts'
 import { isIPv4, type Key } from './messages.ts'
 
 /** How long hosts have to answer after the last request of a scan. */
@@ -11,9 +12,10 @@ const LIMITED_MS = 50
  * `size`: how many addresses of that family the scan has. `limited`: the frame has to wait. `closed`: the interface has
  * no socket for the address's family.
  */
-type SendRequest = (link: number, key: Key, size: number) => 'sent' | 'limited' | 'closed'
+type SendRequest = (link: number, key: Key, size: number, asks: Asked) => 'sent' | 'limited' | 'closed'
 
 interface Scan {
+  readonly asks: Asked
   /** The index of the interface. */
   readonly link: number
   readonly sizes: { readonly ipv4: number; readonly ipv6: number }
@@ -42,10 +44,10 @@ export class Scans {
   }
 
   /** Returns a function that cancels the scan. */
-  start(link: number, keys: readonly Key[], done: Scan['done']): () => void {
+  start(link: number, keys: readonly Key[], asks: Asked, done: Scan['done']): () => void {
     const ipv4 = keys.filter(isIPv4).length
     const sizes = { ipv4, ipv6: keys.length - ipv4 }
-    const scan = { link, sizes, unsent: [...keys], unanswered: new Set(keys), done, dueMs: 0 }
+    const scan = { asks, link, sizes, unsent: [...keys], unanswered: new Set(keys), done, dueMs: 0 }
     this.#scans.add(scan)
     return () => this.#scans.delete(scan)
   }
@@ -66,10 +68,10 @@ export class Scans {
   }
 
   /** Returns the pause that follows. */
-  #sendBatch({ link, sizes, unsent, unanswered }: Scan): number {
+  #sendBatch({ asks, link, sizes, unsent, unanswered }: Scan): number {
     for (let count = 0; count < BATCH; count++) {
       const key = unsent.at(-1)!
-      const result = this.#request(link, key, isIPv4(key) ? sizes.ipv4 : sizes.ipv6)
+      const result = this.#request(link, key, isIPv4(key) ? sizes.ipv4 : sizes.ipv6, asks)
       if (result === 'limited') return LIMITED_MS
       if (result === 'closed') unanswered.delete(key) // without a request, silence proves nothing
       unsent.pop()

@@ -25,12 +25,18 @@ export class Layer2Table {
   readonly texts: string[] = []
   readonly #free: number[] = []
   #previousOwners: TableChange['previousOwners'] = []
+  #handedOver: ReadonlySet<Key> = new Set()
 
   /** One row for each address. @throws RangeError for more than MAX_ADDRESSES addresses */
-  replace(rows: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Difference {
+  replace(
+    rows: readonly AnnouncedAddress[],
+    previousOwners: readonly PreviousOwner[] = [],
+    handedOver: readonly Address[] = [],
+  ): Difference {
     const desired = new Map(rows.map(row => [keyOf(row.address), row]))
     if (desired.size > MAX_ADDRESSES) throw new RangeError(`more than ${MAX_ADDRESSES} addresses to announce`)
     this.#previousOwners = previousOwners.map(({ node, addresses }) => [node, addresses.map(keyOf)])
+    this.#handedOver = new Set(handedOver.map(keyOf))
     const removed = [...this.#rows.keys()].filter(key => !desired.has(key))
     const freed = removed.map(key => this.#rows.get(key)!.slot)
     for (const key of removed) this.#rows.delete(key)
@@ -91,8 +97,8 @@ export class Layer2Table {
       previousOwnerLists: previousOwnerLists.all,
       previousMacsOf: rows.map(({ previousMacs = [] }) => previousMacLists.of(previousMacs)),
       previousMacLists: previousMacLists.all,
-      isReclaimed: rows.map(({ isReclaimed = false }) => isReclaimed),
       removed,
+      handedOver: removed.filter(key => this.#handedOver.has(key)),
       previousOwners: this.#previousOwners,
     }
   }
@@ -128,8 +134,7 @@ function sameRow(a: AnnouncedOn, b: AnnouncedAddress): boolean {
     sameSet(a.interfaces, b.interfaces) &&
     sameList(a.pausedOn, b.pausedOn) &&
     sameList(a.previousOwners, b.previousOwners) &&
-    sameList(a.previousMacs, b.previousMacs) &&
-    a.isReclaimed === b.isReclaimed
+    sameList(a.previousMacs, b.previousMacs)
   )
 }
 

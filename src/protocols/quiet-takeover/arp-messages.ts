@@ -4,7 +4,7 @@
  * their own IP address and never the one that is taken over, so other hosts learn nothing wrong.
  */
 import { fnv1a } from '../../core/collections/fnv.ts'
-import { type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
+import { BROADCAST, type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import {
   arpOffset,
   int32,
@@ -34,6 +34,7 @@ export const arpTakeoverMessages: TakeoverMessages<number> = {
       read && { id: read.mark >>> 24, isEarly: (read.mark & 0xffffff) === EARLY, from: macFromBytes(frame, read.at) }
     )
   },
+  ownerQuery: (key, from) => marked(REQUEST, key, BROADCAST, { id: 0, last: EARLY }, from),
   release: (key, to, release, from) => marked(REPLY, key, to, release, from),
   readRelease: (frame, length) => {
     const read = readMarked(frame, length, REPLY)

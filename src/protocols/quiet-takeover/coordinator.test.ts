@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { beforeEach, describe, test } from 'node:test'
+import { HANDOVER_MS } from '../../ports/index.ts'
 import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/speaker/takeover-segment.ts'
 
 /** `earlyMs`: when the first takeover request comes that is not early. */
@@ -119,20 +120,41 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
   })
 
   /** The old speaker runs on, and another node is elected. */
-  const giveUp = () => segment.old.responder.change([], [segment.key], segment.now)
+  const giveUp = () => segment.old.responder.handOver(segment.key, segment.now)
+  const announce = () => segment.new.responder.change([[segment.key, { interfaces: 'all', slot: 0 }]], [], segment.now)
 
-  for (const afterMs of [5, 30, 60, 100])
-    test(`a speaker returns, and the interim owner gives up ${afterMs} ms later: each request is answered once`, () => {
-      segment.stream(20)
-      segment.takeOver()
-      segment.stream(afterMs)
-      assert.equal(segment.by('new'), 0)
-      giveUp()
-      segment.stream(130)
-      everyoneOnce()
-      assert.ok(segment.by('new') >= 70, String(segment.by('new')))
-      assert.equal(segment.gratuitous, 0)
-    })
+  test('a former owner answers until it hears the gratuitous packets of the new one', () => {
+    giveUp()
+    segment.stream(100)
+    announce()
+    segment.run(1)
+    segment.stream(100)
+    everyoneOnce()
+    assert.deepEqual([segment.by('old'), segment.by('new'), segment.conflicts], [100, 100, 0])
+  })
+
+  test('a former owner asks for a new one that has finished announcing, and once more if that query is lost', () => {
+    announce()
+    segment.run(6000)
+    let lost = 1
+    segment.drops = ({ isRequest = false }) => isRequest && lost-- > 0
+    giveUp()
+    segment.run(100)
+    segment.stream(1)
+    segment.run(500)
+    segment.stream(10)
+    assert.deepEqual([segment.by('old'), segment.by('new'), segment.requests], [1, 11, 1])
+  })
+
+  test('two former owners do not take each other for the new one', () => {
+    announce()
+    segment.run(6000)
+    giveUp()
+    segment.new.responder.handOver(segment.key, segment.now)
+    segment.run(1000)
+    segment.stream(1)
+    assert.deepEqual(segment.answers, ['0 old', '0 new'])
+  })
 
   test('`reannounce` sends gratuitous packets although they are suppressed', () => {
     segment.old.responder.takeovers.releaseAll()
@@ -144,28 +166,27 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
     assert.ok(segment.gratuitous >= 3, String(segment.gratuitous))
   })
 
-  test('an interim owner repeats a lost release', () => {
+  test('a former owner repeats a lost release', () => {
     let lost = 3
     segment.drops = ({ isRelease = false }) => isRelease && lost-- > 0
-    segment.takeOver()
-    segment.stream(30)
     giveUp()
-    segment.stream(150)
+    segment.takeOver()
+    segment.stream(180)
     assert.ok(lost <= 0)
     everyoneOnce()
   })
 
-  test('an address that nobody requests is given up at once, else 0.4 s after the last takeover request', () => {
-    giveUp()
+  test('an address that no node has won is given up at once', () => {
+    segment.old.responder.change([], [segment.key], segment.now)
     segment.stream(1)
     assert.deepEqual(segment.answers, [])
-    segment.old.responder.change([[segment.key, { interfaces: 'all', slot: 0 }]], [], segment.now)
-    segment.takeOver()
-    segment.stream(30)
-    segment.new.responder.close()
+  })
+
+  test('a former owner that never hears the new one stops at the time limit', () => {
     giveUp()
-    segment.stream(600)
-    assert.ok(segment.by('old') >= 400 && segment.by('old') <= 440, String(segment.by('old')))
+    segment.run(HANDOVER_MS.answers - 10)
+    segment.stream(100)
+    assert.deepEqual([segment.by('old'), segment.gratuitous, segment.old.responder.takeovers.isActive], [11, 0, false])
   })
 
   test('a node can get back an address that it gave up', () => {

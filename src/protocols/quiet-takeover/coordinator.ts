@@ -1,6 +1,6 @@
 /** Takeovers for one responder (README.md). Turns what the other files decide into frames. */
 import type { Mac } from '../../core/ip/index.ts'
-import type { AnnouncedOn, InterfaceIdentity, NeighborProtocol } from '../ethernet/index.ts'
+import { type AnnouncedOn, type InterfaceIdentity, isUnicast, type NeighborProtocol } from '../ethernet/index.ts'
 import type { ForwardingCheckEnd } from './forwarding-check.ts'
 import { GratuitousSuppression, type Speakers } from './gratuitous-suppression.ts'
 import type { TakeoverMessages } from './messages.ts'
@@ -16,6 +16,8 @@ export interface TakeoverOptions<K> {
   readonly addresses: ReadonlyMap<K, AnnouncedOn>
   /** Whether a frame to another speaker or its node may be sent on the interface now. The caller then sends it. */
   readonly mayRequest: (link: number) => boolean
+  /** The same for a query for the new owner of one of so many addresses. */
+  readonly mayQueryOwner: (link: number, handedOver: number) => boolean
   /** Undefined if the interface is gone. */
   readonly interfaceOf: (link: number) => InterfaceIdentity | undefined
   /** A failure does not matter: lost messages are repeated. */
@@ -24,8 +26,6 @@ export interface TakeoverOptions<K> {
   readonly answer: (link: number, frame: Uint8Array) => void
   /** Gratuitous packets for the node's former addresses are no longer suppressed on the interface. */
   readonly suppressionEnded: (link: number, node: string, reason: ForwardingCheckEnd, nowMs: number) => void
-  /** Starts the gratuitous packets for an address that this node has taken back. */
-  readonly announce: (link: number, key: K) => void
   /** An address that this node gave up needs no more answers. */
   readonly stopAnswering: (key: K) => void
 }
@@ -67,14 +67,14 @@ export class TakeoverCoordinator<K> {
     return this.#suppression.isActive || this.isMoving
   }
 
-  /** Whether an address is being taken over or released. That takes a moment, while suppression lasts for minutes. */
+  /** Whether an address is being taken over or released. That takes seconds, while suppression lasts for minutes. */
   get isMoving(): boolean {
     return this.#takeover.isActive || this.#release.isActive
   }
 
-  /** Addresses that another node owns now, and that are answered until it requests them. */
-  get givenUp(): ReadonlyMap<K, AnnouncedOn> {
-    return this.#release.givenUp
+  /** Addresses that another node owns now, and that are answered until it is heard. */
+  get handedOver(): ReadonlyMap<K, AnnouncedOn> {
+    return this.#release.handedOver
   }
 
   /** The address is new in the table. */
@@ -82,9 +82,14 @@ export class TakeoverCoordinator<K> {
     this.#release.regain(key)
   }
 
-  /** The address left the table. Answers on which interfaces it is answered until its new owner retries. */
-  removed(key: K, address: AnnouncedOn): ReadonlySet<number> {
-    return this.#release.giveUp(key, address, link => this.#options.interfaceOf(link)?.name ?? '')
+  /** The address has left the table, because another node was elected. It was answered on the `links`. */
+  handOver(key: K, address: AnnouncedOn, links: readonly number[], nowMs: number): void {
+    this.#release.handOver(key, address, links, nowMs)
+  }
+
+  /** Another host has said on the interface that it has an address of `handedOver`. */
+  newOwnerHeard(link: number, key: K): void {
+    this.#release.release(link, key)
   }
 
   /**
@@ -116,7 +121,7 @@ export class TakeoverCoordinator<K> {
   interimReplies(link: number, request: Uint8Array, length: number, nowMs: number): Uint8Array[] | undefined {
     if (!this.isActive) return undefined
     const { protocol, messages, addresses, interfaceOf } = this.#options
-    const address = addresses.get(protocol.requested) ?? this.givenUp.get(protocol.requested)!
+    const address = addresses.get(protocol.requested) ?? this.handedOver.get(protocol.requested)!
     const mac = this.previousMac(link, address)
     if (mac === undefined) return undefined
     const { ip, senderIP, senderMAC } = protocol.describe(request, length, interfaceOf(link)!, 'requested')
@@ -157,10 +162,11 @@ export class TakeoverCoordinator<K> {
   }
 
   #isReleased(link: number, key: K, frame: Uint8Array, length: number, messages: TakeoverMessages<K>): boolean {
+    if (!this.#release.mayRelease(key)) return false
     const request = messages.readRequest(frame, length)
-    if (request === undefined && !this.#release.isActive) return false
-    const mayRelease = request !== undefined && this.#release.requested(link, key)
-    if (mayRelease && !request.isEarly) {
+    const asksForOwner = request?.isEarly && !isUnicast(frame)
+    if (asksForOwner && this.handedOver.has(key)) return true
+    if (request !== undefined && !request.isEarly) {
       if (!this.#options.mayRequest(link)) return true // the new owner retries
       const release = this.#release.release(link, key, request.id)
       this.#send(link, from => messages.release(key, request.from, release, from))
@@ -190,6 +196,7 @@ export class TakeoverCoordinator<K> {
       else this.#options.suppressionEnded(step.link, step.node, step.reason, nowMs)
     for (const step of this.#takeover.take(nowMs, limit)) this.#takeOver(step)
     for (const key of this.#release.expire(nowMs)) this.#options.stopAnswering(key)
+    this.#queryNewOwners(nowMs, limit)
   }
 
   nextAt(): number | undefined {
@@ -198,19 +205,24 @@ export class TakeoverCoordinator<K> {
     return check === undefined || request === undefined ? (check ?? request) : Math.min(check, request)
   }
 
+  #queryNewOwners(nowMs: number, limit: number): void {
+    const { messages, mayQueryOwner } = this.#options
+    const maySend = (link: number) => mayQueryOwner(link, this.handedOver.size)
+    for (const { link, key } of this.#release.takeQueries(nowMs, limit, maySend))
+      this.#send(link, from => messages.ownerQuery(key, from))
+  }
+
   #sendCheck(link: number, target: K, to: Mac | undefined): void {
     this.#send(link, from => this.#options.protocol.request(target, from, to))
   }
 
   #takeOver(step: TakeoverStep<K>): void {
-    const { messages, addresses, answer, announce } = this.#options
+    const { messages, answer } = this.#options
     if (step.kind === 'request') {
       this.#send(step.link, from => messages.request(step.key, step.to, step, from))
       return
     }
     for (const frame of step.requests) answer(step.link, frame)
-    // A gateway that stores a port with each ARP entry may have that of the interim owner.
-    if (addresses.get(step.key)?.isReclaimed) announce(step.link, step.key)
   }
 
   #send(link: number, frame: (from: InterfaceIdentity) => Uint8Array): void {

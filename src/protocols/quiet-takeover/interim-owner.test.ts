@@ -52,22 +52,11 @@ function answersForPreviousOwner<K>(dialect: Dialect<K>): void {
     assert.deepEqual(repliesTo(), [own])
   })
 
-  test('the previous owner is named until the address leaves the table', () => {
+  test('the previous owner is still named while the address is handed over', () => {
     const { responder } = segment.new
-    const from = { name: 'eth0', mac: macBytes(previous), linkLocal: 0xfe80n << 112n }
-    repliesTo(dialect.takeoverMessages.request(segment.key, own, { id: 0, isEarly: false }, from))
     responder.takeovers.setPreviousOwners(new Map())
-    responder.change([], [segment.key], segment.now)
+    responder.handOver(segment.key, segment.now)
     assert.deepEqual(repliesTo(), [previous])
-  })
-
-  test('a speaker that takes its address back sends gratuitous packets as soon as it answers', () => {
-    for (const isReclaimed of [false, true]) {
-      segment = new TakeoverSegment(dialect)
-      segment.old.responder.takeovers.releaseAll()
-      segment.takeOver([], isReclaimed)
-      assert.deepEqual(namedWithin(200), isReclaimed ? [own] : [])
-    }
   })
 
   const ENDS = {

@@ -13,6 +13,8 @@ export interface TakeoverMessages<K> {
    */
   request(key: K, to: Mac, request: TakeoverRequest, from: InterfaceIdentity): Uint8Array
   readRequest(frame: Uint8Array, length: number): (TakeoverRequest & { readonly from: Mac }) | undefined
+  /** Asks all hosts who owns the address. It is an early request, to which a former owner does not reply. */
+  ownerQuery(key: K, from: InterfaceIdentity): Uint8Array
   /** The former owner has not answered for the address since it read the request. */
   release(key: K, to: Mac, release: Release, from: InterfaceIdentity): Uint8Array
   readRelease(frame: Uint8Array, length: number): (Release & { readonly key: K; readonly from: Mac }) | undefined

@@ -14,6 +14,7 @@ import {
   bytesOf,
   encodeNdp,
   encodePacket,
+  groupMac,
   mayBe,
   type NdpMessage,
   readFrame,
@@ -49,6 +50,7 @@ export const ndpTakeoverMessages: TakeoverMessages<bigint> = {
     const read = readOption(frame, length, SOLICITATION, REQUEST_UNITS)
     return read && { id: read.id, isEarly: read.last === EARLY, from: macFromBytes(frame, 6) }
   },
+  ownerQuery: (key, on) => ndpTakeoverMessages.request(key, groupMac(solicitedNode(key)), { id: 0, isEarly: true }, on),
   release: (key, to, release, on) => {
     const flags = { router: false, solicited: false, override: false }
     const message = { kind: 'advertisement', target: on.linkLocal!, ...flags, linkLayer: macFromBytes(on.mac) } as const

@@ -1,28 +1,35 @@
 /**
- * The former owner's side of a takeover. It releases an address to the new owner that requests it, either because this
- * speaker stops, or because another node was elected. In the second case it answers for the address until the new owner
- * retries, so that the address is answered at every moment.
+ * The former owner's side of every hand-over. It answers for an address until it hears that the new owner does, so that
+ * the address is answered at every moment. The new owner says so by a gratuitous packet, by a reply, or by a takeover
+ * request. That holds both when this speaker stops and when another node is elected.
  */
+import { HANDOVER_MS } from '../../ports/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'
 import type { Release } from './messages.ts'
 
-/** A new owner repeats its request every 90 ms or more often. After this time without one it has gone away. */
-const REQUESTED_MS = 400
-
 /** One address on one interface. */
 interface State {
-  /** When the last takeover request was read; 'just now' until the next call of `expire`. */
-  requestedMs?: number | 'just now'
   /** Fingerprint of the last ordinary request that was answered; 0 for none. */
   lastAnswered: number
   release?: Release
 }
 
+export interface OwnerQuery<K> {
+  readonly link: number
+  readonly key: K
+  readonly dueMs: number
+}
+
+/** A frame may be lost, and a new owner that has just woken from a pause drops the first query. */
+const QUERIES_MS = [0, 500]
+
 export class AddressRelease<K> {
+  /** Addresses that another node owns now, in the order of `untilMs`. */
+  readonly handedOver = new Map<K, AnnouncedOn & { readonly untilMs: number }>()
   /** By address and interface. */
   readonly #states = new Map<K, Map<number, State>>()
-  /** Addresses that another node owns now, and the interfaces on which they are still answered. */
-  readonly givenUp = new Map<K, AnnouncedOn>()
+  /** The new owner may have announced the address before this node gave it up. So this node asks for it. */
+  readonly #rounds = QUERIES_MS.map(afterMs => ({ afterMs, unsent: new Set<OwnerQuery<K>>() }))
   #isStopping = false
 
   /** This speaker stops: from now on each address is released to the node that requests it. */
@@ -31,7 +38,11 @@ export class AddressRelease<K> {
   }
 
   get isActive(): boolean {
-    return this.#isStopping || this.#states.size > 0
+    return this.#isStopping || this.handedOver.size > 0
+  }
+
+  mayRelease(key: K): boolean {
+    return this.#isStopping || this.handedOver.has(key)
   }
 
   /**
@@ -49,68 +60,58 @@ export class AddressRelease<K> {
 
   /** An ordinary request is answered. This matters only if the address may be released soon. */
   answered(link: number, key: K, fingerprint: number): void {
-    const isRequested = this.#states.get(key)?.get(link)?.requestedMs !== undefined
-    if (this.#isStopping || isRequested) this.#state(link, key).lastAnswered = fingerprint
+    if (this.mayRelease(key)) this.#state(link, key).lastAnswered = fingerprint
   }
 
-  /** A takeover request was read. Answers whether the address may be released to its sender. */
-  requested(link: number, key: K): boolean {
-    this.#state(link, key).requestedMs = 'just now'
-    return this.#isStopping || this.givenUp.has(key)
-  }
-
-  /** The same each time: if the message is lost, the new owner retries. */
-  release(link: number, key: K, id: number): Release {
+  /**
+   * Ends the answers on the interface. `id` is that of the takeover request, if there is one. The result is the same
+   * each time, because the new owner repeats its request if the message is lost.
+   */
+  release(link: number, key: K, id = 0): Release {
     const state = this.#state(link, key)
     state.release ??= { id, last: state.lastAnswered }
     return state.release
   }
 
-  /**
-   * Another node owns the address now. Answers on which interfaces it has requested it, and this node goes on
-   * answering.
-   */
-  giveUp(key: K, address: AnnouncedOn, nameOf: (link: number) => string): ReadonlySet<number> {
-    const states = this.#isStopping ? [] : [...(this.#states.get(key) ?? [])]
-    const links = states.filter(([, { requestedMs }]) => requestedMs !== undefined).map(([link]) => link)
-    if (links.length > 0) this.givenUp.set(key, { ...address, interfaces: new Set(links.map(nameOf)) })
-    return new Set(links)
+  /** Another node owns the address now. This one has answered for it on the `links`. */
+  handOver(key: K, address: AnnouncedOn, links: readonly number[], nowMs: number): void {
+    this.handedOver.set(key, { ...address, untilMs: nowMs + HANDOVER_MS.answers })
+    for (const { afterMs, unsent } of this.#rounds)
+      for (const link of links) unsent.add({ link, key, dueMs: nowMs + afterMs })
   }
 
   /** This node owns the address again. */
   regain(key: K): void {
     this.#states.delete(key)
-    this.givenUp.delete(key)
+    this.handedOver.delete(key)
   }
 
-  /**
-   * Forgets requests that were not repeated. Answers which of the addresses that were given up need no more answers.
-   */
-  expire(nowMs: number): K[] {
-    const over: K[] = []
-    for (const [key, links] of this.#states) {
-      let isRequested = false
-      for (const state of links.values()) {
-        if (state.requestedMs === 'just now') state.requestedMs = nowMs
-        if (state.requestedMs === undefined) continue
-        if (nowMs - state.requestedMs < REQUESTED_MS) isRequested = true
-        else {
-          state.requestedMs = undefined
-          state.lastAnswered = 0
-        }
+  /** At most `limit` of the queries that are due, for as long as `maySend` allows them. */
+  takeQueries(nowMs: number, limit: number, maySend: (link: number) => boolean): OwnerQuery<K>[] {
+    const taken: OwnerQuery<K>[] = []
+    for (const { unsent } of this.#rounds)
+      for (const query of unsent) {
+        const isNeeded = this.handedOver.has(query.key) && !this.isReleased(query.link, query.key)
+        if (isNeeded && (query.dueMs > nowMs || taken.length === limit || !maySend(query.link))) break
+        unsent.delete(query)
+        if (isNeeded) taken.push(query)
       }
-      if (isRequested || (this.#isStopping && !this.givenUp.has(key))) continue
+    return taken
+  }
+
+  /** Returns the addresses whose time limit has passed. */
+  expire(nowMs: number): K[] {
+    const expired: K[] = []
+    for (const [key, { untilMs }] of this.handedOver) {
+      if (nowMs < untilMs) break
+      this.handedOver.delete(key)
       this.#states.delete(key)
-      if (this.givenUp.delete(key)) over.push(key)
+      expired.push(key)
     }
-    return over
+    return expired
   }
 
   #state(link: number, key: K): State {
-    const links = this.#states.get(key) ?? new Map<number, State>()
-    this.#states.set(key, links)
-    const state = links.get(link) ?? { lastAnswered: 0 }
-    links.set(link, state)
-    return state
+    return this.#states.getOrInsertComputed(key, () => new Map()).getOrInsert(link, { lastAnswered: 0 })
   }
 }

@@ -1,9 +1,11 @@
 import { macFromBytes } from '../../core/ip/index.ts'
 import type { InterfaceIdentity, NeighborProtocol } from '../ethernet/index.ts'
+import type { TakeoverMessages } from '../quiet-takeover/index.ts'
 import type { Found, QuerySent } from './responder-events.ts'
 
 export interface AddressQueryOptions<K> {
   readonly protocol: NeighborProtocol<K>
+  readonly messages: Pick<TakeoverMessages<K>, 'ownerQuery'>
   /** The open interfaces, by index. */
   readonly interfaces: ReadonlyMap<number, InterfaceIdentity>
   /** Whether the limit of frames allows the query on the interface now. It is then sent. */
@@ -35,12 +37,12 @@ export class AddressQuery<K> {
   /** Sends a waiting query if the limit of frames allows it. Forgets one whose interface is gone. */
   send(): void {
     if (this.#waitsOn === undefined) return
-    const { protocol, interfaces, mayRequest, send, report } = this.#options
+    const { messages, interfaces, mayRequest, send, report } = this.#options
     const found = [...interfaces].find(([, { name }]) => name === this.#waitsOn)
     if (found !== undefined) {
       const [link, on] = found
       if (!mayRequest(link)) return
-      send(link, protocol.request(this.#address!, on))
+      send(link, messages.ownerQuery(this.#address!, on))
       report({ kind: 'querySent' })
     }
     this.#waitsOn = undefined

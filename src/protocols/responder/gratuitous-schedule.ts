@@ -40,6 +40,8 @@ export class GratuitousSchedule<K> {
   readonly #refreshMs: number
   readonly #random: Random
   #refreshAt: number | undefined
+  /** Pairs that started before this time get no further repetition. */
+  #droppedBeforeMs = -Infinity
   /** The result of `nextAt`, which is called once a packet. */
   #next: number | undefined
   #isNextKnown = true
@@ -89,6 +91,10 @@ export class GratuitousSchedule<K> {
       pair.startMs = nowMs
       this.#enqueue(0, pair)
     }
+  }
+
+  dropRepetitions(nowMs: number): void {
+    this.#droppedBeforeMs = nowMs
   }
 
   removeInterface(link: number): void {
@@ -153,7 +159,7 @@ export class GratuitousSchedule<K> {
       const lateMs = nowMs - pair.startMs - this.#steps[step]!
       if (lateMs < 0) return undefined
       this.#queues[step]!.shift()
-      if (isRepetition && lateMs >= TOO_LATE_MS) continue
+      if (isRepetition && (lateMs >= TOO_LATE_MS || pair.startMs < this.#droppedBeforeMs)) continue
       const next = isSparing ? this.#sparingStepAfter(step, nowMs - pair.startMs) : step + 1
       if (next < this.#steps.length) this.#enqueue(next, pair)
       return pair

@@ -9,7 +9,7 @@ import { AddressQuery } from './address-query.ts'
 import { COUNTERS, GRATUITOUS } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
-import type { NeighborResponderOptions, Probe } from './options.ts'
+import type { Asked, NeighborResponderOptions, Probe } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { Receiver } from './receiver.ts'
 import type { Failure, Ignored } from './responder-events.ts'
@@ -42,21 +42,20 @@ export class NeighborResponder<K, L extends Link> {
     })
     const mayRequest = (link: number) => this.#outbox.mayRequest(link, this.#nowMs)
     const send = (link: number, frame: Uint8Array) => this.#trySend(link, frame)
-    this.#query = new AddressQuery({ protocol, interfaces: this.#open, mayRequest, send, report })
+    const messages = options.takeoverMessages
+    this.#query = new AddressQuery({ protocol, messages, interfaces: this.#open, mayRequest, send, report })
     this.takeovers = new TakeoverCoordinator({
       protocol,
-      messages: options.takeoverMessages,
+      messages,
       ...(speakers && { speakers }),
       addresses: this.#addresses,
       mayRequest,
+      mayQueryOwner: (link, handedOver) => this.#outbox.mayQueryOwner(link, handedOver, this.#nowMs),
       interfaceOf: link => this.#open.get(link),
       send,
       answer: (link, frame) => this.receive(link, frame, frame.length),
       suppressionEnded: (link, node, reason, nowMs) => this.#announceAfter(link, node, reason, nowMs),
-      announce: (link, key) => this.#outbox.add(link, key, this.#nowMs),
-      stopAnswering: key => {
-        for (const [index, on] of this.#open) this.#remove(index, on, key)
-      },
+      stopAnswering: key => this.#giveUp(key),
     })
     this.#receiver = new Receiver({
       ...options,
@@ -120,6 +119,25 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
+  /** Removes the address from the table, and answers for it until the node that has won it is heard. */
+  handOver(key: K, nowMs: number): void {
+    const address = this.#addresses.get(key)
+    if (address === undefined) return
+    this.#addresses.delete(key)
+    const links = [...this.#open].flatMap(([index, { name }]) => (matches(address, name) ? index : []))
+    for (const index of links) {
+      this.#outbox.remove(index, key)
+      this.takeovers.remove(index, key)
+    }
+    this.takeovers.handOver(key, address, links, nowMs)
+  }
+
+  /** This thread has stood still, and other nodes may have taken its clients. So it drops what it has missed. */
+  dropBacklog(): void {
+    this.#receiver.dropBacklog()
+    this.#outbox.dropRepetitions(this.#nowMs)
+  }
+
   /**
    * Sends gratuitous packets for the address again, also if they are suppressed: other hosts may have believed another
    * one. Those of an interim owner name the previous owner.
@@ -147,11 +165,12 @@ export class NeighborResponder<K, L extends Link> {
   }
 
   /** Sends a request of a scan for so many `addresses`, if the limit of frames allows it. */
-  request(link: number, key: K, addresses: number): 'sent' | 'limited' | 'closed' {
+  request(link: number, key: K, addresses: number, asks: Asked): 'sent' | 'limited' | 'closed' {
     const on = this.#open.get(link)
     if (on === undefined) return 'closed'
     if (!this.#outbox.mayScan(link, addresses, this.#nowMs, this.#isQuerying)) return 'limited'
-    this.#trySend(link, this.#options.protocol.request(key, on))
+    const { protocol, takeoverMessages } = this.#options
+    this.#trySend(link, asks === 'owners' ? takeoverMessages.ownerQuery(key, on) : protocol.request(key, on))
     return 'sent'
   }
 
@@ -257,12 +276,8 @@ export class NeighborResponder<K, L extends Link> {
   }
 
   #giveUp(key: K): void {
-    const address = this.#addresses.get(key)
     this.#addresses.delete(key)
-    const stillAnswered = address && this.takeovers.removed(key, address)
-    for (const [index, on] of this.#open)
-      if (stillAnswered?.has(index)) this.#outbox.remove(index, key)
-      else this.#remove(index, on, key)
+    for (const [index, on] of this.#open) this.#remove(index, on, key)
   }
 
   #remove(index: number, on: OpenInterface<L>, key: K): void {

@@ -41,3 +41,6 @@ export interface Probe {
   /** It is not sent if the interface is not open. */
   done(isSent: boolean): void
 }
+
+/** Who is to answer a request. `owners` leaves out a speaker that is handing the address over. */
+export type Asked = 'owners' | 'all hosts'

@@ -77,6 +77,11 @@ export class Outbox<K> {
     this.#ports.get(link)?.late.request(keys, nowMs)
   }
 
+  /** Ends the rounds that began before now, after their first announcement. */
+  dropRepetitions(nowMs: number): void {
+    for (const { schedule } of this.#ports.values()) schedule.dropRepetitions(nowMs)
+  }
+
   removeInterface(link: number): void {
     this.#ports.delete(link)
   }
@@ -144,6 +149,19 @@ export class Outbox<K> {
     const { inspection } = this.#port(link)
     if (inspection === undefined) return this.mayProbe(link, nowMs, isTakingOver)
     if (addresses <= FEW_ADDRESSES && inspection.freeAt(0) > nowMs) return false
+    inspection.count(nowMs)
+    return true
+  }
+
+  /**
+   * The same for a query for the new owner of one of so many `handedOver` addresses. No client waits for it, so it
+   * leaves room for a takeover. If the node had many addresses a moment ago, the default limit does not apply to it.
+   */
+  mayQueryOwner(link: number, handedOver: number, nowMs: number): boolean {
+    const { inspection } = this.#port(link)
+    if (inspection === undefined) return this.mayProbe(link, nowMs, true)
+    if (this.#options.addresses() + handedOver > FEW_ADDRESSES) return true
+    if (inspection.freeAt(FEW_ADDRESSES) > nowMs) return false
     inspection.count(nowMs)
     return true
   }

@@ -1,7 +1,7 @@
 /** Handles each frame that arrives: answers a request, counts what is ignored, and reports a claim of another host. */
 import { macFromBytes } from '../../core/ip/index.ts'
 import type { Link } from '../../ports/index.ts'
-import type { AnnouncedOn } from '../ethernet/index.ts'
+import { type AnnouncedOn, isUnicast } from '../ethernet/index.ts'
 import type { TakeoverCoordinator } from '../quiet-takeover/index.ts'
 import type { AddressQuery } from './address-query.ts'
 import { COUNTERS, RECEIVED, SENT } from './counters.ts'
@@ -17,10 +17,14 @@ interface ReceiverOptions<K, L extends Link>
   readonly isOwnMac: (mac: string | undefined) => boolean
 }
 
+/** A thread reads all that its sockets hold in less than this time. */
+const BACKLOG_MS = 50
+
 export class Receiver<K, L extends Link> {
   readonly #options: ReceiverOptions<K, L>
   readonly #quota = new ReplyQuota()
   #nowMs = 0
+  #backlogEndMs = -Infinity
 
   constructor(options: ReceiverOptions<K, L>) {
     this.#options = options
@@ -31,12 +35,19 @@ export class Receiver<K, L extends Link> {
     this.#quota.setTime(nowMs)
   }
 
+  /** The requests that wait in the sockets are too old for an answer. Claims among them still count. */
+  dropBacklog(): void {
+    this.#backlogEndMs = this.#nowMs + BACKLOG_MS
+  }
+
   receive(index: number, on: OpenInterface<L>, frame: Uint8Array, length: number): void {
     const { protocol, addresses, takeovers, query } = this.#options
     if (isUnicast(frame)) query.receive(frame, length)
-    const { givenUp } = takeovers
+    const { handedOver } = takeovers
+    if (handedOver.size > 0) this.#listenForNewOwner(index, frame, length)
     let verdict = protocol.answer(frame, length, on, addresses)
-    if (verdict === 'notAnnounced' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
+    if (verdict === 'notAnnounced' && handedOver.size > 0) verdict = protocol.answer(frame, length, on, handedOver)
+    if (verdict === 'answer' && this.#nowMs < this.#backlogEndMs) verdict = 'missed'
     if (verdict === 'answer' && !this.#quota.take(frame)) verdict = 'rateLimited'
     const isAnswered = verdict === 'answer'
     // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
@@ -45,6 +56,12 @@ export class Receiver<K, L extends Link> {
     if (isAnswered) this.#answer(index, on, frame, length)
     else this.#ignore(on, frame, length, verdict)
     if (protocol.claimed(frame, length, addresses) !== undefined) this.#reportConflict(frame, length, on)
+  }
+
+  #listenForNewOwner(index: number, frame: Uint8Array, length: number): void {
+    const { protocol, takeovers, isOwnMac } = this.#options
+    const key = protocol.claimed(frame, length, takeovers.handedOver)
+    if (key !== undefined && !isOwnMac(macFromBytes(frame, 6))) takeovers.newOwnerHeard(index, key)
   }
 
   #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {
@@ -87,9 +104,4 @@ export class Receiver<K, L extends Link> {
     if (isOwnMac(packet.senderMAC) || isOwnMac(source)) return
     report({ kind: 'conflict', packet })
   }
-}
-
-/** The lowest bit of the first byte marks broadcast and multicast (IEEE 802.3 section 3.2.3). */
-function isUnicast(frame: Uint8Array): boolean {
-  return (frame[0]! & 1) === 0
 }

@@ -94,6 +94,7 @@ export async function bench(
     protocols: change.bgp ? [change.bgp, layer2] : [layer2],
     plan: { ignoreExcludeLb: false, lbClass: '' },
     hash: sha256,
+    links: { findUnanswered: async addresses => addresses, current: () => [] },
     ...parts,
     ...change,
   })

@@ -81,7 +81,7 @@ export class ClientsSetup {
 
   constructor({ keepsConnections = false } = {}) {
     const { clock, speakers, watches, lifecycle, probes } = this
-    lifecycle.set({ certainty: 'sure', reclaims: false })
+    lifecycle.set({ certainty: 'sure', isColdStart: true })
     const watch = (node: string, listener: VerdictListener) => {
       assert.ok(!probes.has(node), `${node} is probed twice`)
       probes.set(node, listener)

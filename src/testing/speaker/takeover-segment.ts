@@ -209,10 +209,10 @@ export class TakeoverSegment<K> {
     return { responder, wire: right, mac }
   }
 
-  takeOver(previousMacs: readonly Mac[] = [], isReclaimed = false): void {
+  takeOver(previousMacs: readonly Mac[] = []): void {
     this.new.responder.takeovers.setPreviousOwners(new Map([['old', [this.dialect.key(this.dialect.old.ip)]]]))
     this.new.responder.change(
-      [[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'], previousMacs, isReclaimed }]],
+      [[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'], previousMacs }]],
       [],
       this.now,
     )

@@ -67,7 +67,6 @@ describe('a graceful restart of the owner', { skip }, () => {
     )
     assert.equal(took.length, 1)
     assert.notEqual(took[0]!.name, owner)
-    assert.match(lab.logs(`speaker-${owner}`), new RegExp(`took back from ${took[0]!.name}`))
   })
 
   /** Sends 1,000 ARP or NDP requests per second while `during` runs, and until another node replies. */
@@ -95,7 +94,7 @@ describe('a graceful restart of the owner', { skip }, () => {
     ['ARP', 'web'],
     ['NDP', 'six'],
   ] as const)
-    test(`each of 1,000 ${protocol} requests per second gets exactly one reply`, async () => {
+    test(`each of 1,000 ${protocol} requests per second gets a reply, and at a stop exactly one`, async () => {
       const ip = await addressOf(lab, service)
       const from = await waitForOwner(lab, ip)
       const stop = await requestDuring(ip, () => lab.stopSpeaker(from))
@@ -103,9 +102,10 @@ describe('a graceful restart of the owner', { skip }, () => {
       await allAreActive()
       for (const { answers, macs } of [stop, back]) {
         assert.equal(macs.length, 2, 'both nodes must have replied')
-        assert.deepEqual(answers.slice(2), [0], String(answers))
         assert.ok(answers[1]! > 100 && answers[0] === 0, String(answers))
       }
+      // A new speaker answers before the interim owner stops. Both name its MAC meanwhile.
+      assert.deepEqual(stop.answers.slice(2), [0], String(stop.answers))
       assert.deepEqual([stop.macs[0], back.macs[1]], [lab.node(from).mac, lab.node(from).mac])
     })
 

@@ -2,6 +2,7 @@
 
 import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults/kinds.ts'
 import { boundMs } from './bounds.ts'
+import { alwaysAnswered, connectionsKept } from './handover.ts'
 import {
   canServe,
   hasRules,
@@ -264,6 +265,8 @@ export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: J
       'no-dead-route': each(routed, noDeadRoute),
       'endpoints-removed': each(spread, endpointsRemoved),
       'short-outage': each(layer2, shortOutage),
+      'always-answered': each(layer2, alwaysAnswered),
+      'connections-kept': each(layer2, connectionsKept),
     }),
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),

@@ -48,8 +48,8 @@ export type Observation =
   | { readonly kind: 'connects'; readonly address: string; readonly succeeds: boolean }
   /** Only in a simulation. */
   | { readonly kind: 'paths'; readonly address: string; readonly paths: readonly Path[] }
-  /** The end of a connection that the client kept open. */
-  | { readonly kind: 'reset'; readonly address: string }
+  /** The end of a connection that the client kept open. A simulation names the node that did not know it, if any. */
+  | { readonly kind: 'reset'; readonly address: string; readonly by?: string }
   | { readonly kind: 'assigned'; readonly service: string; readonly addresses: readonly string[] }
   | { readonly kind: 'deleted'; readonly service: string }
   /** The nodes that have a ready endpoint of each family. */

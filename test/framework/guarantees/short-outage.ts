@@ -5,7 +5,7 @@ import { isHealthy, passesCheck } from './health.ts'
 import { type Judge, LAG_MS, pauseWaitMs, problemIf, type Run, type Subject, settleMs } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 
-const SILENCING: readonly FaultKind[] = ['link-down', 'node-hangs', 'partition']
+export const SILENCING: readonly FaultKind[] = ['link-down', 'node-hangs', 'partition']
 
 export function shortOutage(run: Run, { service, address }: Subject): Judge {
   const { moments, options } = run

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { DEFAULT_OPTIONS, HIGH_AVAILABILITY } from '../setup.ts'
-import { Trial } from './trial.ts'
+import { Trial, WITHOUT_AGENT } from './trial.ts'
 
 const FIREWALL = { closedPorts: ['ping', 'kubelet', 'kube-proxy'], heartbeatsPassAsReplies: true } as const
 
@@ -20,14 +20,10 @@ async function clientsLeave(trial: Trial, kind: 'reboot' | 'node-hangs', withinM
   await trial.within(withinMs, () => !trial.used.includes(node))
 }
 
-// The stall looks like a pause. An address that waits out a pause has no interim owner, who would ask by ARP.
-for (const [name, options, ms] of [
-  ['defaults', DEFAULT_OPTIONS, 3500],
-  ['high availability', HIGH_AVAILABILITY, 4500],
-] as const)
+for (const [name, options] of Object.entries({ defaults: DEFAULT_OPTIONS, 'high availability': HIGH_AVAILABILITY }))
   for (const count of [2, 3])
-    test(`clients stay while one of ${count} speakers stalls for ${ms / 1000} s, with ${name}`, async () => {
-      await clientsStayInStall(await Trial.start(count, { ...options, ...FIREWALL }), ms)
+    test(`clients stay while one of ${count} speakers stalls for 4.5 s, with ${name}`, async () => {
+      await clientsStayInStall(await Trial.start(count, { ...options, ...FIREWALL }), 4500)
     })
 
 test('clients stay with a killed speaker whose next process starts late in the wait', async () => {
@@ -50,7 +46,7 @@ test('clients leave a hung node about as soon as with upstream', async () => {
 })
 
 test('a node that wakes from a hang leaves its clients where they are', async () => {
-  const trial = await Trial.start(3, FIREWALL)
+  const trial = await Trial.start(3, { ...WITHOUT_AGENT, ...FIREWALL })
   await trial.during(15_000, 'node-hangs', ['node1'])
   await trial.throughout(8000, () => !trial.used.includes('node1'))
 })

@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { check } from '../../framework/guarantees/index.ts'
-import { plainSetup, type Setup, servicePlan } from '../setup.ts'
+import { plainSetup, servicePlan } from '../setup.ts'
 import { simulate } from '../simulate.ts'
-import { Trial } from './trial.ts'
+import { Trial, WITHOUT_AGENT } from './trial.ts'
 
 const services = Array.from({ length: 16 }, (_, i) => servicePlan(i, i % 2 ? 'arp' : 'ndp', 'Local'))
 
 /** node1 has woken, and is the only one that answers for its addresses. */
-async function afterHang(count: number, change: Partial<Setup> = {}): Promise<Trial> {
-  const trial = await Trial.start(count, { services, ...change })
+async function afterHang(count: number, ...flags: string[]): Promise<Trial> {
+  const trial = await Trial.start(count, { ...WITHOUT_AGENT, services, flags: [...WITHOUT_AGENT.flags, ...flags] })
   const { owners } = trial
   await trial.during(15_000, 'node-hangs', ['node1'])
   assert.ok(!trial.used.includes('node1'))
@@ -26,6 +26,24 @@ for (const count of [2, 3, 7])
     const trial = await afterHang(count)
     await trial.throughout(40_000, () => !trial.used.includes('node1'))
   })
+
+test('a node that wakes answers no request that it has missed', async () => {
+  const trial = await Trial.start(3, { services, keepConnections: false })
+  const wake = trial.fault('node-hangs', ['node1'])
+  // The requests must come before those of the observer have filled the socket's buffer.
+  for (const { addresses } of services) trial.cache.ask(addresses[0]!)
+  await trial.world.run(9000)
+  wake()
+  await trial.throughout(5000, () => !trial.used.includes('node1'))
+})
+
+test('a node that hangs just after it has announced does not finish its rounds when it wakes', async () => {
+  const trial = await Trial.start(3, { services, keepConnections: false })
+  await trial.during(1000, 'node-drained', ['node1'])
+  await trial.world.run(200)
+  await trial.during(9000, 'node-hangs', ['node1'])
+  await trial.throughout(5000, () => !trial.used.includes('node1'))
+})
 
 for (const kind of ['reboot', 'node-hangs'] as const)
   test(`clients come back at once when that node fails: ${kind}`, async () => {
@@ -50,13 +68,13 @@ test('when the Pod on that node terminates, only the clients of its Service come
 })
 
 test('clients come back when --quiet-takeover has passed', async () => {
-  const trial = await afterHang(3, { flags: ['--quiet-takeover=20s'] })
+  const trial = await afterHang(3, '--quiet-takeover=20s')
   assert.ok(!usesOwners(trial))
   await trial.within(20_000, () => usesOwners(trial))
 })
 
 test('with --quiet-takeover=0, clients come back at once', async () => {
-  assert.ok(usesOwners(await afterHang(3, { flags: ['--quiet-takeover=0s'] })))
+  assert.ok(usesOwners(await afterHang(3, '--quiet-takeover=0s')))
 })
 
 for (const [name, upstream] of Object.entries({ ours: [], "upstream's": ['node1', 'node2'] }))

@@ -3,13 +3,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { nodeNames } from '../network/plan.ts'
 import { servicePlan } from '../setup.ts'
-import { QUIET_MS, Trial } from './trial.ts'
+import { QUIET_MS, Trial, WITHOUT_AGENT } from './trial.ts'
 
 const services = Array.from({ length: 16 }, (_, i) => servicePlan(i, i % 2 ? 'arp' : 'ndp', 'Local'))
 
 /** node1 has its Node object again, and is the only one that answers for its addresses. */
 async function afterReturn(meanwhile?: (trial: Trial) => Promise<void>): Promise<Trial> {
-  const trial = await Trial.start(3, { services, flags: ['--quiet-takeover=60s'] })
+  const flags = [...WITHOUT_AGENT.flags, '--quiet-takeover=60s']
+  const trial = await Trial.start(3, { ...WITHOUT_AGENT, services, flags })
   const { owners, world } = trial
   const register = trial.fault('node-deleted', ['node1'])
   await trial.within(2000, () => trial.isAmong(trial.except('node1')) && trial.isAmong(trial.nodes))
@@ -68,14 +69,14 @@ for (const [name, options, drained] of [
     trial.fault('node-deleted', ['node1'])
     for (const node of ['node2', 'node3']) {
       await trial.during(1000, 'speaker-killed', [node])
-      await trial.world.run(3000)
+      await trial.world.run(4000) // kubelet takes up to 3 s
     }
     await trial.throughout(3000, () => trial.isAmong(trial.nodes) && !trial.owners.includes('node1'))
   })
 
 test('a speaker that misses the return of a Node object answers too, and for longer with upstream', async () => {
   async function afterMissedReturn(upstream: readonly string[]): Promise<Trial> {
-    const trial = await Trial.start(3, { upstream })
+    const trial = await Trial.start(3, { ...WITHOUT_AGENT, upstream })
     trial.fault('watches-lag', ['node2'])
     await trial.during(21_000, 'node-deleted', ['node3'])
     await trial.world.run(6000)

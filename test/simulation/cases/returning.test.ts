@@ -251,10 +251,12 @@ test('a link that has resumed after a reboot of the switch is paused again when 
 test('the requests after a reboot of the switch keep to the limit of ARP frames', async () => {
   const trial = await Trial.start(2, { ...plainSetup(2, 40), flags: ['--arp-frames-per-second=9'] })
   let broadcasts = 0
-  await rebootSwitch(trial)
   trial.world.segment.attach('observer', ({ from }) => {
     if (from === 'node1') broadcasts++
   })
+  await trial.world.run(30_000)
+  broadcasts = 0
+  await rebootSwitch(trial)
   await trial.world.run(1000)
   assert.ok(broadcasts > 1 && broadcasts <= 9, `${broadcasts} frames`)
 })

@@ -1,9 +1,9 @@
 /** By default, clients leave a silent node at once only if they lose nothing by it. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { linkFlap, pause } from '../../framework/faults/short-faults.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
 import { plainSetup, type ServicePlan, type Setup } from '../setup.ts'
-import { linkFlap, pause } from '../short-faults.ts'
 import { Trial } from './trial.ts'
 
 /** Upstream's memberlist needs a probe of 1 s and a suspicion of 4 s at least. */
@@ -28,7 +28,8 @@ async function expectClientsStay(trial: Trial, faultsOf: typeof pause, node: str
   const before = trial.used.join()
   const stay = () => trial.used.join() === before
   const repairs = faultsOf(node, trial.nodes).map(({ kind, on, towards }) => trial.fault(kind, on, towards))
-  await trial.throughout(PAUSE_MS, stay)
+  // Without heartbeats, only memberlist's gossip tells of the return, and that can take half a second.
+  await trial.throughout(trial.world.setup.closedPorts?.includes('heartbeats') ? PAUSE_MS - 500 : PAUSE_MS, stay)
   for (const repair of repairs) repair()
   await trial.throughout(afterMs, stay)
 }
@@ -75,12 +76,12 @@ for (const [whose, nodes] of [
 ] as const)
   test(`the time follows what ${whose} agent reports now`, async () => {
     const trial = await Trial.start(3)
-    for (const node of nodes) trial.world.agentProblems.set(node, 'the port is blocked')
-    await trial.world.run(15_000)
+    for (const node of nodes) trial.machine(node).agent.problem = 'the port is blocked'
+    await trial.world.run(200)
     await expectClientsStay(trial, linkFlap, 'node1')
 
-    trial.world.agentProblems.clear()
-    await trial.world.run(15_000)
+    for (const node of nodes) trial.machine(node).agent.problem = undefined
+    await trial.world.run(200)
     trial.fault('reboot', ['node1'])
     await trial.within(FAST_MS, () => !trial.used.includes('node1'))
   })

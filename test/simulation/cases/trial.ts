@@ -10,6 +10,8 @@ import { appPod, sliceObject } from '../kubernetes/objects.ts'
 import { plainSetup, type ServicePlan, type Setup } from '../setup.ts'
 
 export const LOSSY = { loss: 0.005, jitterMs: 2 }
+/** Clients stay with a successor only where a move would reset their connections. Failovers are as fast all the same. */
+export const WITHOUT_AGENT = { keepConnections: false, flags: ['--failure-detection-time=400ms'] }
 /** Heartbeats are back in the ring after this time, and the first announcements have ended. */
 export const QUIET_MS = 6000
 const STEP_MS = 5
@@ -20,7 +22,7 @@ export class Trial extends Cluster {
     protocol === 'layer2' ? addresses : [],
   )
   readonly #keys = this.#addresses.map(address => keyOf(parseAddress(address)!))
-  readonly #cache = new NeighborCache(this.world, this.#addresses)
+  readonly cache = new NeighborCache(this.world, this.#addresses)
   readonly #logged: unknown[] = []
   #faults = 0
 
@@ -40,7 +42,7 @@ export class Trial extends Cluster {
 
   /** For each address, the node to which the client sends. */
   get used(): (string | undefined)[] {
-    return this.#addresses.map(address => this.#cache.nodeOf(address))
+    return this.#addresses.map(address => this.cache.nodeOf(address))
   }
 
   ownersAmong(nodes: readonly string[]): string[] {

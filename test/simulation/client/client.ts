@@ -17,7 +17,8 @@ const MAX_SILENCE_MS = 3000
 interface Use {
   readonly service: ServicePlan
   readonly address: string
-  open?: Connection
+  /** In layer 2, one through each node that the client has used. */
+  open: Connection[]
 }
 
 /** Only the node through which a connection began knows its Pod. */
@@ -42,7 +43,7 @@ export class Client {
     this.#cluster = cluster
     this.#world = world
     this.#dice = new Dice(world.setup.seed)
-    const uses: Use[] = services.flatMap(service => service.addresses.map(address => ({ service, address })))
+    const uses: Use[] = services.flatMap(service => service.addresses.map(address => ({ service, address, open: [] })))
     const onLink = uses.filter(({ service }) => service.protocol === 'layer2').map(({ address }) => address)
     this.cache = new NeighborCache(world, onLink)
     const observer = new NeighborHost('observer', world.segment, onLink)
@@ -76,27 +77,31 @@ export class Client {
     this.#recordChange(`paths ${address}`, { kind: 'paths', address, paths })
     this.#recordChange(`connects ${address}`, { kind: 'connects', address, succeeds: paths.some(({ works }) => works) })
 
-    this.#keepOpen(use, hops)
-    use.open ??= this.#connect(hops, paths)
+    use.open = use.open.filter(connection => this.#survives(connection, use, hops))
+    if (!use.open.some(({ via }) => isRouted || via === hops[0])) this.#connect(use, hops, paths)
   }
 
   /** Each attempt has another source port. The router hashes it to a next hop, where kube-proxy draws a Pod. */
-  #connect(hops: readonly string[], paths: readonly Path[]): Connection | undefined {
+  #connect({ open, address }: Use, hops: readonly string[], paths: readonly Path[]): void {
     const hash = this.#dice.next()
     const { via, pod, works } = this.#dice.pick(paths.filter(({ via }) => via === nextHopOf(hash, hops))) ?? {}
-    return works ? { hash, via, pod: pod!, heardMs: this.#world.now } : undefined
+    if (!works) return
+    open.push({ hash, via, pod: pod!, heardMs: this.#world.now })
+    if (!this.#world.setup.keepConnections) return
+    for (const node of this.#world.setup.nodes) this.#cluster.machine(node).agent.claimedBy(via, address)
   }
 
-  #keepOpen(use: Use, hops: readonly string[]): void {
-    const { open, service, address } = use
-    if (open === undefined) return
-    const { now } = this.#world
+  #survives(open: Connection, { service, address }: Use, hops: readonly string[]): boolean {
+    const { now, faults } = this.#world
     const via = nextHopOf(open.hash, hops)
-    if (via === open.via && this.#works(via, open.pod, service)) open.heardMs = now
-    const hasMoved = via !== undefined && via !== open.via
-    if (!hasMoved && now - open.heardMs < MAX_SILENCE_MS) return
-    use.open = undefined
-    this.#world.record({ kind: 'reset', address })
+    const isPassed =
+      service.protocol === 'layer2' && via && this.#cluster.machine(via).agent.passesTo(open.via, address)
+    const arrives = via === open.via || (isPassed && faults.reach('client', via) && faults.reach(via, open.via))
+    if (arrives && this.#works(open.via, open.pod, service)) open.heardMs = now
+    const isUnknown = via !== undefined && via !== open.via && !isPassed
+    if (!isUnknown && now - open.heardMs < MAX_SILENCE_MS) return true
+    this.#world.record({ kind: 'reset', address, ...(isUnknown && { by: via }) })
+    return false
   }
 
   #pathsThrough(via: string, service: ServicePlan): Path[] {

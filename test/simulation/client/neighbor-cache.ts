@@ -7,22 +7,28 @@ import type { World } from '../world.ts'
 /** Linux checks an entry after 15 to 45 s. The longer it lasts, the more depends on gratuitous packets. */
 const ENTRY_MS = 60_000
 const RETRY_MS = 1000
+/** A reply replaces an entry only this long after its last change (arp(7)). So of two replies, the first counts. */
+const LOCK_MS = 1000
 /** An expired entry is used while its node is asked this often. Then everybody is. */
 const UNICAST_PROBES = 3
+
+interface Entry {
+  readonly mac: Mac
+  readonly changedMs: number
+  readonly expiresMs: number
+}
 
 export class NeighborCache {
   readonly #world: World
   readonly #host: NeighborHost
-  readonly #entries = new Map<string, { readonly mac: Mac; readonly expiresMs: number }>()
+  readonly #entries = new Map<string, Entry>()
 
   constructor(world: World, addresses: readonly string[]) {
     this.#world = world
     this.#host = new NeighborHost('client', world.segment, addresses)
     world.segment.attach('client', frame => {
       const reply = this.#host.read(frame) ?? this.#host.readGratuitousArp(frame)
-      // Of two replies to one request, the first counts.
-      if (reply !== undefined && (isToAll(frame) || this.#isExpired(reply.address)))
-        this.#entries.set(reply.address, { mac: reply.mac, expiresMs: world.now + ENTRY_MS })
+      if (reply !== undefined && (isToAll(frame) || !this.#isLocked(reply.address))) this.#learn(reply)
     })
     world.every(RETRY_MS, () => {
       for (const address of addresses) if (this.#isExpired(address)) this.#resolve(address)
@@ -32,6 +38,22 @@ export class NeighborCache {
   /** The node to which the client sends packets for the address. */
   nodeOf(address: string): string | undefined {
     return this.#world.machineAt(this.#entries.get(address)?.mac ?? '')
+  }
+
+  /** Asks all hosts for the address, as after a flush of the cache. */
+  ask(address: string): void {
+    this.#host.request(address)
+  }
+
+  #learn({ address, mac }: { address: string; mac: Mac }): void {
+    const { now } = this.#world
+    const before = this.#entries.get(address)
+    const isSame = before?.mac === mac && !this.#isExpired(address)
+    this.#entries.set(address, { mac, changedMs: isSame ? before.changedMs : now, expiresMs: now + ENTRY_MS })
+  }
+
+  #isLocked(address: string): boolean {
+    return this.#world.now < (this.#entries.get(address)?.changedMs ?? -Infinity) + LOCK_MS
   }
 
   #isExpired(address: string): boolean {

@@ -86,12 +86,13 @@ export class Layer2Thread {
   receive(frame: Frame): void {
     if (this.#buffered === BUFFERED) return
     this.#buffered++
-    this.#worker.arrive(() => this.#read(frame))
+    const arrivedMs = this.#world.now
+    this.#worker.arrive(() => this.#read(frame, this.#world.now - arrivedMs))
   }
 
-  #read(frame: Frame): void {
+  #read(frame: Frame, lateMs: number): void {
     this.#buffered--
-    this.#responder.setTime(this.#worker.monotonic())
+    this.#responder.setTime(this.#worker.monotonic(), lateMs)
     this.#sockets.find(({ socket }) => socket.family === frame.family)?.receive(frame.bytes, frame.bytes.length)
     this.act()
   }
@@ -130,6 +131,7 @@ export class Layer2Thread {
     this.#due?.timer.cancel()
     const timer = this.#worker.after(Math.max(0, Math.ceil(ms - now)), () => {
       this.#due = undefined
+      this.#responder.setTime(this.#worker.monotonic(), this.#worker.monotonic() - Math.max(ms, now))
       this.act()
     })
     this.#due = { ms, timer }

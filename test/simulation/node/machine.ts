@@ -12,6 +12,7 @@ import { address6Of, addressOf } from '../network/plan.ts'
 import { Process } from '../process.ts'
 import type { World } from '../world.ts'
 import { KubeProxy } from './kube-proxy.ts'
+import { NodeAgent } from './node-agent.ts'
 import { buildSpeaker, type SpeakerProgram } from './speaker.ts'
 import { buildUpstreamSpeaker } from './upstream.ts'
 
@@ -27,6 +28,7 @@ interface RunningSpeaker extends SpeakerProgram {
 export class Machine {
   readonly name: string
   readonly kubeProxy: KubeProxy
+  readonly agent: NodeAgent
   speaker: RunningSpeaker | undefined
   /** Further flags for the next speaker. */
   flags: readonly string[] = []
@@ -41,6 +43,7 @@ export class Machine {
   constructor(world: World, name: string, controlPlane: ControlPlane, machines: ReadonlyMap<string, Machine>) {
     this.name = name
     this.kubeProxy = new KubeProxy(world, name)
+    this.agent = new NodeAgent(world, name)
     this.#world = world
     this.#controlPlane = controlPlane
     this.#machines = machines
@@ -99,7 +102,7 @@ export class Machine {
 
   startSpeaker(): void {
     const world = this.#world
-    const { name: node, kubeProxy, flags } = this
+    const { name: node, kubeProxy, agent, flags } = this
     const process = new Process(world.scheduler, world.dice, {
       onStall: ms => world.record({ kind: 'stall', node, ms, delaysHeartbeats: false }),
       wallOffsetMs: () => world.clocks.offsetMsOf(node),
@@ -108,7 +111,8 @@ export class Machine {
     api.onBehind(() => world.record({ kind: 'watches-reopened', node }))
     const podUid = world.kube.put(pods, speakerPod(node, 'Running')).metadata.uid!
     const build = world.setup.upstream?.includes(node) ? buildUpstreamSpeaker : buildSpeaker
-    const program = build({ world, node, podUid, process, api, kubeProxy, flags, portProbe: this.#probeFrom(process) })
+    const portProbe = this.#probeFrom(process)
+    const program = build({ world, node, podUid, process, api, kubeProxy, agent, flags, portProbe })
     this.speaker = { ...program, process, api }
     this.#startMs = undefined
     world.record({ kind: 'speaker', node, state: 'started' })

@@ -4,7 +4,6 @@ import { parseFlags } from '../../../src/apps/flags.ts'
 import { composeSpeaker, type Speaker } from '../../../src/apps/speaker/compose.ts'
 import { deadNodes } from '../../../src/apps/speaker/features/dead-nodes.ts'
 import { forwardingCheck } from '../../../src/apps/speaker/features/forwarding.ts'
-import type { SpeakerContext } from '../../../src/apps/speaker/features/index.ts'
 import { agentKeeping } from '../../../src/apps/speaker/features/node-agent.ts'
 import { statuses } from '../../../src/apps/speaker/features/statuses.ts'
 import { speakerFlags as flagSpecs, readDuration, type SpeakerFlags } from '../../../src/apps/speaker/flags.ts'
@@ -23,7 +22,7 @@ import type { Process } from '../process.ts'
 import { UNOBSERVED, type World } from '../world.ts'
 import type { KubeProxy } from './kube-proxy.ts'
 import { Layer2Thread } from './layer2-thread.ts'
-import { connectToAgent } from './node-agent.ts'
+import type { NodeAgent } from './node-agent.ts'
 
 export interface SpeakerSurroundings {
   readonly world: World
@@ -32,6 +31,7 @@ export interface SpeakerSurroundings {
   readonly process: Process
   readonly api: ApiClient
   readonly kubeProxy: KubeProxy
+  readonly agent: NodeAgent
   readonly portProbe: PortProbe
   /** In addition to those of the setup. */
   readonly flags: readonly string[]
@@ -48,7 +48,7 @@ export interface SpeakerProgram {
 const FIRST_LOCAL_PORT = 10_000
 
 export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram {
-  const { world, node, podUid, process, api, portProbe } = surroundings
+  const { world, node, podUid, process, api, agent, portProbe } = surroundings
   const flags = flagsOf(surroundings)
   const common = { ...UNOBSERVED, namespace: NAMESPACE, clock: process, random: world.dice, log: world.logOf(node) }
   const streams = streamsOf(surroundings, flags['node-agent-port'])
@@ -58,7 +58,8 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
     streams,
     portProbe,
     excludes: () => false,
-    openUdp: async ({ address, port }) => world.network.open(process, address, port),
+    openUdp: async ({ address, port }) =>
+      address === '127.0.0.1' ? agent.querySocket(process) : world.network.open(process, address, port),
     createHeartbeats(options) {
       heartbeats = heartbeatsOf(surroundings, options)
       heartbeats.watch(() => thread!.act())
@@ -78,8 +79,7 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
     },
   }
   // Status objects decide nothing, unless the controller makes its records of them.
-  const features = [deadNodes, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
-  if (world.setup.keepConnections) features.push(askingTheAgent)
+  const features = [deadNodes, agentKeeping, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
   const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker' }
   const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context =>
     features.map(feature => feature(context)),
@@ -87,24 +87,20 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   return { tasks: ours.tasks, thread: thread!, ours }
 }
 
-/** Only this feature gets the flag, because the other parts would wait for the agent's rules. */
-function askingTheAgent(context: SpeakerContext) {
-  return agentKeeping({ ...context, flags: { ...context.flags, 'keep-connections-port': 7948 } })
-}
-
 function flagsOf({ world: { setup }, node, flags }: SpeakerSurroundings): SpeakerFlags {
   const identity = [`--node-name=${node}`, `--ml-bindaddr=${addressOf(node)}`, '--ml-labels=component=speaker']
+  if (setup.keepConnections) identity.push('--keep-connections-port=7948')
   const parsed = parseFlags(flagSpecs, [...identity, ...speakerFlags(setup), ...(setup.flags ?? []), ...flags], {})
   if (parsed.kind !== 'run') throw new Error(`invalid flags: ${JSON.stringify(parsed)}`)
   return parsed.flags
 }
 
-function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings, agentPort: number): StreamPort {
+function streamsOf({ world, node, process, kubeProxy, agent }: SpeakerSurroundings, agentPort: number): StreamPort {
   const { connect, listen } = world.network.streams(process, addressOf(node))
   return {
     listen,
     connect(target, events) {
-      if (target.port === agentPort) return connectToAgent(process, world.agentProblems.get(node), target, events)
+      if (target.port === agentPort) return agent.connect(process, target, events)
       return target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events)
     },
     sourceFor: () => parseAddress(addressOf(node)),

@@ -38,6 +38,22 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     during: ['link-down'],
   },
   {
+    name: 'a node that returns announces before its agent has the claims of the others',
+    file: 'control/speaker/layer2/handovers.ts',
+    change: ['if (updateAgentRules === undefined)', 'if (true)'],
+    breaks: 'connections-kept',
+    during: ['node-hangs'],
+    option: 'keepConnections',
+  },
+  {
+    name: 'a node stops answering before the one that has returned begins',
+    file: 'control/speaker/layer2/handovers.ts',
+    change: ['if (mayHandOver)', 'if (false)'],
+    breaks: 'always-answered',
+    during: ['link-down'],
+    option: 'keepConnections',
+  },
+  {
     name: 'a minority keeps announcing',
     file: 'core/announcement/layer2.ts',
     change: ['const announces = wins && veto === undefined', 'const announces = wins'],

@@ -11,6 +11,7 @@ import type {
 import { TICK_MS } from '../../../protocols/holders/index.ts'
 import { SystemError } from '../ffi.ts'
 import { listConnections } from '../netlink/conntrack.ts'
+import { onCommit } from '../nftables/commits.ts'
 import { joinLogGroup } from '../nftables/log-group.ts'
 import { RulesRefused } from '../nftables/refusal.ts'
 import { tablesNamed } from '../nftables/synced-table.ts'
@@ -23,6 +24,7 @@ const EVENTS: readonly PassingEvent[] = ['held', 'passed']
 /** The rules need CAP_NET_ADMIN. The netlink socket stays open until the process ends. */
 export class LinuxPassing implements PassingKernel {
   readonly connections = listConnections
+  readonly onRulesetChange = onCommit
   readonly #tables: readonly PassingTable[]
   readonly #port: number
   #logsEvents = false

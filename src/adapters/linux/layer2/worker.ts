@@ -77,6 +77,8 @@ class ResponderLoop {
   #countAt = Infinity
   /** When the responders need their next turn if nothing arrives for them. */
   #dueMs = 0
+  /** When the last sleep ended. */
+  #wokeMs = Infinity
 
   constructor(setup: WorkerSetup, port: MessagePort, task: CoScheduledTask | undefined) {
     this.#setup = setup
@@ -118,12 +120,15 @@ class ResponderLoop {
     const descriptors = this.#descriptors
     const taskPlace = FIRST_SOCKET + this.#sockets.length
     const nextMs = Math.min(this.#dueMs, this.#countAt, this.#task?.nextMs ?? Infinity)
-    descriptors.wait(Math.min(MAX_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs()))))
+    const sleepMs = Math.min(MAX_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs())))
+    descriptors.wait(sleepMs)
     let now = monotonicMs()
+    this.#responder.setTime(now, now - this.#wokeMs - sleepMs)
+    this.#wokeMs = now
     // Most wake-ups of an idle speaker are for the task alone.
     const hasInput = descriptors.isAnyReady(taskPlace)
     if (hasInput) {
-      this.#readInput(now)
+      this.#readInput()
       now = monotonicMs()
     }
     if (hasInput || now >= this.#dueMs) this.#act(now)
@@ -139,9 +144,8 @@ class ResponderLoop {
     this.#dueMs = this.#nextDueMs(now) // a former owner is checked as soon as its heartbeats stop
   }
 
-  #readInput(now: number): void {
+  #readInput(): void {
     const descriptors = this.#descriptors
-    this.#responder.setTime(now)
     for (let place = 0; place < this.#sockets.length; place++)
       if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!)
     if (descriptors.isReady(WAKE)) this.#readMessage()

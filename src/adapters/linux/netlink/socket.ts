@@ -110,8 +110,13 @@ class Answer extends Subscription {
   }
 }
 
-function open(groups: number): number {
-  const fd = socket(AF_NETLINK, SOCK_RAW, NETLINK_ROUTE)
+/** Notifications of another netlink protocol. @throws SystemError */
+export function subscribeTo(protocol: number, groups: number): NetlinkSocket {
+  return new Subscription(open(groups, protocol), BUFFER_BYTES)
+}
+
+function open(groups: number, protocol = NETLINK_ROUTE): number {
+  const fd = socket(AF_NETLINK, SOCK_RAW, protocol)
   const address = new DataView(new ArrayBuffer(12)) // struct sockaddr_nl {u16 family; u16; u32 pid; u32 groups}
   address.setUint16(0, AF_NETLINK, LITTLE)
   address.setUint32(8, groups, LITTLE)

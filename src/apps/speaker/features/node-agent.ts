@@ -1,8 +1,7 @@
 /** What the speaker does for the node agent: it names dead nodes to it, and reports its problems and its state. */
 import { AGENT_PROBLEMS_ANNOTATION } from '../../../api/index.ts'
-import { httpGet } from '../../../control/shared/data-plane/index.ts'
 import { AgentNotifier } from '../../../control/shared/node-verdict/index.ts'
-import { AgentProblems, KeepingCheck } from '../../../control/speaker/forwarding/index.ts'
+import { agentProblemsReport, keepingCheck } from '../../../control/speaker/forwarding/index.ts'
 import { checkPort } from '../../daemon.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
@@ -32,19 +31,16 @@ export function agentNotices({
   return { tasks: { beforeBgp: [notifier] } }
 }
 
-export function agentProblems({ node, flags, host, annotations, metrics, clock }: SpeakerContext): SpeakerFeature {
-  const port = flags['node-agent-port']
-  checkPort('node-agent-port', port)
+export function agentProblems({ node, flags, agent, annotations, metrics, clock }: SpeakerContext): SpeakerFeature {
+  checkPort('node-agent-port', flags['node-agent-port'])
   const publish = (json: string | undefined) => annotations.set(AGENT_PROBLEMS_ANNOTATION, json)
   publish(undefined) // removes the report of the previous process
-  if (port === 0) return {}
-  const get = httpGet(host.streams, clock)
-  return { tasks: { afterConfig: [new AgentProblems({ node, port, get, publish, metrics, clock })] } }
+  if (agent === undefined) return {}
+  return { tasks: { afterConfig: [agentProblemsReport({ node, get: agent, publish, metrics, clock })] } }
 }
 
-export function agentKeeping({ flags, host, membership, clock, log }: SpeakerContext): SpeakerFeature {
+export function agentKeeping({ flags, agent, membership, clock, log }: SpeakerContext): SpeakerFeature {
   const port = flags['node-agent-port']
-  if (port === 0 || flags['keep-connections-port'] === 0) return {}
-  const get = httpGet(host.streams, clock)
-  return { tasks: { beforeAnnouncing: [new KeepingCheck({ port, get, membership, clock, log })] } }
+  if (agent === undefined || flags['keep-connections-port'] === 0) return {}
+  return { tasks: { beforeAnnouncing: [keepingCheck({ port, get: agent, membership, clock, log })] } }
 }

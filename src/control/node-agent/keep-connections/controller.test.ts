@@ -25,11 +25,13 @@ const LINK = {
 async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
   const clock = new FakeClock()
   const events = new Listeners<PassingEvent>()
+  const commits = new Listeners()
   const kernel = {
     install: mock.fn(),
     held: mock.fn((): object[] => []),
     watch: (listener: (event: PassingEvent) => void) => events.add(listener),
     isIntact: () => true,
+    onRulesetChange: (listener: () => void) => commits.add(listener),
     leasedRoutes: () => undefined,
     changeHeld: () => {},
     connections: async function* () {},
@@ -74,7 +76,7 @@ async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
   kernel.held.mock.resetCalls()
   sent.length = 0
   const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
-  return { agent, clock, kernel, kube, events, arrivals, interfaces, verdictChanges, problems, sent, hasSent }
+  return { agent, clock, kernel, kube, events, commits, arrivals, interfaces, verdictChanges, problems, sent, hasSent }
 }
 
 test('an idle agent wakes only to renew its lease, and writes no rule and decodes no set', async () => {
@@ -155,18 +157,79 @@ for (const [name, happen] of Object.entries(EVENTS))
     assert.equal(agent.hasSent('request'), true)
   })
 
-test('an idle agent writes removed rules again within 10 s', async () => {
-  const { clock, kernel } = await idleAgent()
+test('an idle agent writes removed rules again at once, and nothing after the transaction of another program', async () => {
+  const { clock, kernel, commits, hasSent } = await idleAgent()
+  commits.notify()
+  clock.advance(1)
+  assert.equal(kernel.install.mock.callCount(), 0)
   kernel.isIntact = () => false
-  clock.advance(10_000)
-  assert.equal(kernel.install.mock.callCount(), 1)
+  commits.notify()
+  clock.advance(1)
+  assert.deepEqual([kernel.install.mock.callCount(), hasSent('renewal')], [1, true])
+})
+
+test('a request for the state is held until that changes, and for 15 s at most', async () => {
+  const { agent, arrivals, clock } = await idleAgent()
+  const answered = mock.fn()
+  void agent.whenKeepingDiffers(false).then(answered)
+  await clock.advanceAsync(14_000, 250)
+  assert.equal(answered.mock.callCount(), 0)
+  arrivals.notify({ data: headerOf('request'), from: '192.0.2.2' })
+  await clock.advanceAsync(2, 1)
+  assert.equal(answered.mock.callCount(), 1)
+  void agent.whenKeepingDiffers(true).then(answered)
+  await clock.advanceAsync(15_250, 250)
+  assert.equal(answered.mock.callCount(), 2)
+})
+
+test('before a move, the agent confirms its rules as soon as a new holder has answered its probes', async () => {
+  const { agent, arrivals, clock, kernel } = await idleAgent()
+  const confirmed = mock.fn(() => kernel.install.mock.calls.at(-1)!.arguments[0].routes.length)
+  arrivals.notify({ data: encodeClaims([WEB])[0], from: '192.0.2.2' })
+  void agent.updateRules('move').then(confirmed)
+  await clock.advanceAsync(100, 10)
+  assert.equal(confirmed.mock.callCount(), 0)
+  arrivals.notify({ data: encodeEcho(WEB, 'foreign'), from: '192.0.2.2' })
+  await clock.advanceAsync(2, 1)
+  assert.equal(confirmed.mock.calls[0]?.result, 1)
+})
+
+test('after a return, the agent asks for claims, and confirms its rules when all holders have had time to answer', async () => {
+  const { agent, clock, hasSent } = await idleAgent()
+  const confirmed = mock.fn()
+  void agent.updateRules('return').then(confirmed)
+  await clock.advanceAsync(1100, 50)
+  assert.deepEqual([hasSent('request'), confirmed.mock.callCount()], [true, 0])
+  await clock.advanceAsync(400, 50)
+  assert.equal(confirmed.mock.callCount(), 1)
+})
+
+test('a move waits for the answers too if the agent has just seen a link return', async () => {
+  const idle = await idleAgent()
+  const confirmed = mock.fn()
+  EVENTS['the link returns']!(idle)
+  void idle.agent.updateRules('move').then(confirmed)
+  await idle.clock.advanceAsync(1100, 50)
+  assert.equal(confirmed.mock.callCount(), 0)
+  await idle.clock.advanceAsync(400, 50)
+  assert.equal(confirmed.mock.callCount(), 1)
+})
+
+test('a holder that answers no probe delays a move by less than a second', async () => {
+  const { agent, arrivals, clock } = await idleAgent()
+  const confirmed = mock.fn()
+  arrivals.notify({ data: encodeClaims([WEB])[0], from: '192.0.2.2' })
+  void agent.updateRules('move').then(confirmed)
+  await clock.advanceAsync(900, 50)
+  assert.equal(confirmed.mock.callCount(), 1)
 })
 
 test('an agent whose rules are refused stays ready, and answers the speaker in their place', async () => {
-  const { agent, clock, kernel, arrivals, hasSent } = await idleAgent()
+  const { agent, clock, kernel, commits, arrivals, hasSent } = await idleAgent()
   kernel.isIntact = () => false
   kernel.install.mock.mockImplementation(() => assert.fail('refused'))
-  clock.advance(10_000)
+  commits.notify()
+  clock.advance(1)
   arrivals.notify({ data: headerOf('query'), from: '127.0.0.1' })
   assert.deepEqual([agent.ready(), hasSent('query')], [true, true])
 })

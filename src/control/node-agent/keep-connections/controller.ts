@@ -1,10 +1,11 @@
 /** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
-import type { NodeResource } from '../../../api/index.ts'
-import { Subscriptions } from '../../../core/collections/listeners.ts'
+import { AGENT_KEEPING_HOLD_MS, type HandoverCause, type NodeResource } from '../../../api/index.ts'
+import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import { type Address, sameAddress } from '../../../core/ip/index.ts'
 import { type DataPlane, hasQuirk } from '../../../core/kubernetes/data-plane.ts'
 import {
   type DatagramSocket,
+  HANDOVER_MS,
   type Interfaces,
   KEEP_CONNECTIONS_METRICS,
   type LinkAddress,
@@ -78,7 +79,9 @@ export class KeepConnections implements Task {
   #periodMs = 0
   #earliestMs = 0
   #areClaimsOutdated = true
+  #mayBeDamaged = false
   #hasFailed = false
+  readonly #afterStep = new Listeners()
   readonly #subscriptions = new Subscriptions()
 
   constructor(options: KeepConnectionsOptions) {
@@ -109,6 +112,10 @@ export class KeepConnections implements Task {
         wake()
       }),
     )
+    kernel.onRulesetChange(() => {
+      this.#mayBeDamaged = true
+      wake()
+    })
     socket.receive(datagram => {
       if (this.#hasFailed) answerQuery(socket, datagram)
       this.#links.receive(datagram)
@@ -135,6 +142,31 @@ export class KeepConnections implements Task {
     if (problem !== undefined) return problem.message
     if (this.#ticks <= this.#leaseTick) return 'connections are not kept yet, because the node agent is starting'
     return whyUnproven(this.#dataPlane, this.#links.all, [...this.#addresses.values()])
+  }
+
+  /** Resolves when the agent begins or ceases to keep connections, or after the time for which a request is held. */
+  async whenKeepingDiffers(known: boolean): Promise<void> {
+    const differs = () => (this.whyNotKeeping() === undefined) !== known
+    if (!differs()) await this.#stepUntil(differs, AGENT_KEEPING_HOLD_MS)
+  }
+
+  /** Resolves when the rules pass on the connections of all holders. The speaker then takes an address over. */
+  async updateRules(cause: HandoverCause): Promise<void> {
+    // An agent without a processor can miss the loss of a carrier, so the speaker says when a link has returned.
+    if (cause === 'return') for (const { holders } of this.#links.all) holders.listenAfterReturn()
+    this.#wake()
+    const isDone = () => this.#hasFailed || !this.#links.all.some(({ holders }) => holders.isLearning)
+    await this.#stepUntil(isDone, HANDOVER_MS.agent)
+  }
+
+  /** Resolves after the first step that meets the condition, or after the time limit. */
+  async #stepUntil(condition: () => boolean, limitMs: number): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const timer = this.#options.clock.after(limitMs, resolve)
+    const unsubscribe = this.#afterStep.add(() => condition() && resolve())
+    await promise
+    timer.cancel()
+    unsubscribe()
   }
 
   /** The number of clients' open connections through this node, by Service address. Rejects if it is not known. */
@@ -164,17 +196,20 @@ export class KeepConnections implements Task {
       this.#earliestMs = clock.monotonic() + RETRY_MS
       this.#wake()
     }
+    this.#afterStep.notify()
   }
 
   #needsTicks(): boolean {
     return this.#ticks <= this.#leaseTick || this.#links.all.some(({ holders }) => holders.needsTicks)
   }
 
-  /** Does what has become due. At the end of each period it also repairs the rules and renews their lease. */
+  /** Does what has become due. At the end of each period it also renews the lease of the rules. */
   #step(nowMs: number): void {
     const isFirst = this.#ticks === 0
     const hasPeriodEnded = nowMs >= this.#periodMs
-    const isOutdated = this.#hasInputChanged() || (hasPeriodEnded && this.#hasNodeChanged())
+    const isDamaged = this.#mayBeDamaged && !this.#options.kernel.isIntact()
+    this.#mayBeDamaged = false
+    const isOutdated = isDamaged || this.#hasInputChanged() || (hasPeriodEnded && this.#hasNodeChanged())
     if (isOutdated) this.#readNode()
     if (isFirst) this.#restore()
     if (this.#areClaimsOutdated) this.#updateClaims()
@@ -212,10 +247,9 @@ export class KeepConnections implements Task {
 
   /** Looks for the changes that cost too much to look for in every step. */
   #hasNodeChanged(): boolean {
-    const { kernel, dataPlane, network, nodes, node } = this.#options
+    const { dataPlane, network, nodes, node } = this.#options
     const { message, cni } = dataPlane.current()
     return (
-      !kernel.isIntact() ||
       nodes.get({ name: node }) !== this.#node ||
       message !== this.#dataPlane.message ||
       cni !== this.#dataPlane.cni ||

@@ -78,7 +78,7 @@ export class Links {
     const { index, name } = device
     const known = this.all.find(link => link.device.index === index && sameAddress(link.own, own))
     if (known?.device.name === name) {
-      if (device.carrier && !known.device.carrier) known.holders.exchangeClaims()
+      if (device.carrier && !known.device.carrier) known.holders.listenAfterReturn()
       return { ...known, device }
     }
     const broadcast = { ...own, value: prefixRange(prefixOf(own, length)).last }

@@ -1,18 +1,19 @@
-/** A GET request to kube-proxy. Node's HTTP client would cost an idle speaker more CPU time and memory. */
+/** A GET request to kube-proxy or the node agent. Node's HTTP client would cost an idle speaker more CPU time and memory. */
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
 
 export type HttpResult =
   { readonly status: number; readonly body: string } | { readonly error: string; readonly code?: string }
 
-/** For a body of any size, which counts only if it is complete. */
-export interface LargeBody {
+/** For an answer that is large or late. It counts only if it is complete. */
+interface SlowAnswer {
   /** Only the lines that begin with it are kept. */
-  readonly linePrefix: string
+  readonly linePrefix?: string
   readonly timeoutMs: number
 }
 
-export type HttpGet = (target: StreamTarget, path: string, large?: LargeBody) => Promise<HttpResult>
+export type HttpGet = (target: StreamTarget, path: string, slow?: SlowAnswer) => Promise<HttpResult>
+export type LocalGet = (path: string, slow?: SlowAnswer) => Promise<HttpResult>
 
 const TIMEOUT_MS = 2000
 /** kube-proxy's own metrics have about 100 KB. */
@@ -22,12 +23,18 @@ const PIECE_BYTES = 4096
 
 /** 127.0.0.1 stands for both loopback addresses, because k3s binds to ::1 on a node whose first family is IPv6. */
 export function httpGet(streams: StreamPort, clock: Clock): HttpGet {
-  return async (target, path, large) => {
-    const { result } = await request(streams, clock, target, path, large)
+  return async (target, path, slow) => {
+    const { result } = await request(streams, clock, target, path, slow)
     if (!isRefused(result) || formatAddress(target.address) !== '127.0.0.1') return result
-    const ipv6 = await request(streams, clock, { ...target, address: parseAddress('::1')! }, path, large)
+    const ipv6 = await request(streams, clock, { ...target, address: parseAddress('::1')! }, path, slow)
     return ipv6.wasConnected ? ipv6.result : result
   }
+}
+
+/** For requests to one port of this node. */
+export function localGet(get: HttpGet, port: number): LocalGet {
+  const target = { address: parseAddress('127.0.0.1')!, port }
+  return (path, slow) => get(target, path, slow)
 }
 
 /** Whether nothing listens on the port. */
@@ -41,24 +48,24 @@ function request(
   clock: Clock,
   target: StreamTarget,
   path: string,
-  large: LargeBody | undefined,
+  slow: SlowAnswer | undefined,
 ): Promise<{ result: HttpResult; wasConnected: boolean }> {
   return new Promise(resolve => {
-    const reader = new ResponseReader(large?.linePrefix ?? '')
+    const reader = new ResponseReader(slow?.linePrefix ?? '')
     let wasConnected = false
     const end = (result: HttpResult) => {
       timer.cancel()
       stream.destroy()
       resolve({ result, wasConnected })
     }
-    const abort = (error: string) => end((large ? undefined : reader.response()) ?? { error })
+    const abort = (error: string) => end((slow ? undefined : reader.response()) ?? { error })
     const abortAfter = (ms: number) => clock.after(ms, () => abort(`no answer within ${ms / 1000} s`))
     let timer = abortAfter(TIMEOUT_MS)
     const stream = streams.connect(target, {
       connected: () => {
         wasConnected = true
         timer.cancel()
-        timer = abortAfter(large?.timeoutMs ?? TIMEOUT_MS)
+        timer = abortAfter(slow?.timeoutMs ?? TIMEOUT_MS)
         stream.write(Uint8Array.from(`GET ${path} HTTP/1.0\r\n\r\n`, one => one.charCodeAt(0)))
       },
       data: bytes => {

@@ -31,6 +31,8 @@ export interface AnnounceProtocol {
   commit(): Promise<void>
   /** The listener is called when every Service must be processed again, e.g. because interfaces changed. */
   subscribe(listener: () => void): () => void
+  /** The listener is called when `commit` has work to do, although no decision has changed. */
+  onCommitDue?(listener: () => void): () => void
   /** Withdraws everything and resolves when it is withdrawn. */
   stop(): Promise<void>
 }

@@ -1,49 +1,47 @@
-import type { SilentNode } from '../../../core/announcement/index.ts'
-import type { ElectionInputs } from '../../../ports/index.ts'
-import type { VerdictSource } from '../../shared/node-verdict/index.ts'
+import type { ClusterState, SilentNode } from '../../../core/announcement/index.ts'
+import { type Address, isInSubnet } from '../../../core/ip/index.ts'
+import type { AddressScans, ElectionInputs, Interfaces } from '../../../ports/index.ts'
 
-type Membership = Pick<ElectionInputs, 'silentNodes' | 'absentSpeakers'>
+export interface SilentNodesOptions {
+  readonly membership: Pick<ElectionInputs, 'silentNodes' | 'absentSpeakers'>
+  readonly links: AddressScans & Pick<Interfaces, 'current'>
+}
 
 /**
  * The nodes that may only be pausing. Where a firewall blocks ping or heartbeats, the membership cannot tell such a
- * node from one that has lost only its speaker, and lists it as both. A probe of the node then decides.
+ * node from one that has lost only its speaker, and lists it as both. ARP and NDP pass every firewall, so they decide.
  */
 export class SilentNodes {
-  readonly #membership: Membership
-  readonly #verdicts: VerdictSource
+  readonly #options: SilentNodesOptions
   readonly #changed: () => void
-  readonly #probes = new Map<string, { readonly end: () => void; isServing?: boolean }>()
+  /** Each node is asked only once. A later answer would come from a node that is returning with its speaker. */
+  readonly #asked = new Map<string, { kernelAnswers: boolean }>()
 
-  constructor(membership: Membership, verdicts: VerdictSource, changed: () => void) {
-    this.#membership = membership
-    this.#verdicts = verdicts
+  constructor(options: SilentNodesOptions, changed: () => void) {
+    this.#options = options
     this.#changed = changed
   }
 
   /** Call it after each change of the membership. */
-  read(): ReadonlyMap<string, SilentNode> {
-    const silent = this.#membership.silentNodes?.() ?? new Map<string, SilentNode>()
-    for (const [node, { end }] of this.#probes) {
-      if (silent.has(node)) continue
-      end()
-      this.#probes.delete(node)
-    }
+  read(nodes: ClusterState['nodes']): ReadonlyMap<string, SilentNode> {
+    const { membership } = this.#options
+    const silent = membership.silentNodes?.() ?? new Map<string, SilentNode>()
+    for (const node of this.#asked.keys()) if (!silent.has(node)) this.#asked.delete(node)
     for (const node of silent.keys())
-      if (this.#membership.absentSpeakers?.().has(node) && !this.#probes.has(node)) this.#probe(node)
-    return new Map([...silent].filter(([node]) => !this.#probes.get(node)?.isServing))
+      if (membership.absentSpeakers?.().has(node) && !this.#asked.has(node))
+        void this.#ask(node, nodes.get(node)?.addresses ?? [])
+    return new Map([...silent].filter(([node]) => !this.#asked.get(node)?.kernelAnswers))
   }
 
-  stop(): void {
-    for (const { end } of this.#probes.values()) end()
-  }
-
-  /** Only the first verdict counts. A later answer comes from a node that is returning, together with its speaker. */
-  #probe(node: string): void {
-    const end = this.#verdicts.watch(node, ({ code }) => {
-      end()
-      this.#probes.set(node, { end, isServing: code === 'serving' })
-      if (code === 'serving') this.#changed()
+  async #ask(node: string, addresses: readonly Address[]): Promise<void> {
+    const { links } = this.#options
+    const result = { kernelAnswers: false }
+    this.#asked.set(node, result)
+    const answers = links.current().map(async link => {
+      const onLink = addresses.filter(address => isInSubnet(address, link))
+      return onLink.length > 0 && (await links.findUnanswered(onLink, link.index)).length < onLink.length
     })
-    this.#probes.set(node, { end })
+    result.kernelAnswers = (await Promise.all(answers)).includes(true)
+    if (result.kernelAnswers) this.#changed()
   }
 }

@@ -24,7 +24,6 @@ import {
 } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
-import type { VerdictSource } from '../../shared/node-verdict/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
 import type { ForwardingCheck } from '../forwarding/index.ts'
@@ -37,16 +36,15 @@ import { Passes, type PassOptions } from './passes.ts'
 import { RecentChanges } from './recent-changes.ts'
 import { Report, type ReportOptions } from './report.ts'
 import { ServiceIndex } from './service-index.ts'
-import { SilentNodes } from './silent-nodes.ts'
+import { SilentNodes, type SilentNodesOptions } from './silent-nodes.ts'
 import { speakerView, verdictOf } from './view.ts'
 
-export interface SpeakerOptions extends ReportOptions, PassOptions {
+export interface SpeakerOptions extends ReportOptions, PassOptions, Pick<SilentNodesOptions, 'links'> {
   readonly services: Informer<ServiceResource>
   readonly endpointSlices: Informer<EndpointSliceResource>
   readonly nodes: Informer<NodeResource>
   readonly membership: ElectionInputs & FailureDetector & Joining
   readonly lifecycle: Lifecycle
-  readonly verdicts: VerdictSource
   /** Absent if the node is not checked. It must have been started before. */
   readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
   /** Absent: every address in a status counts as leased. */
@@ -106,7 +104,7 @@ export class SpeakerController implements Task {
     })
     this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
     this.#lostNodes = new LostNodes(options.membership, clock, () => this.#clusterChanged())
-    this.#silentNodes = new SilentNodes(options.membership, options.verdicts, () => this.#clusterChanged())
+    this.#silentNodes = new SilentNodes(options, () => this.#clusterChanged())
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
       this.#resolveLoaded = resolve
@@ -125,6 +123,7 @@ export class SpeakerController implements Task {
       membership.subscribe(() => this.#clusterChanged()),
       this.#options.lifecycle.subscribe(['waitsForOthers', 'standing'], () => this.#clusterChanged()),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
+      ...protocols.map(protocol => protocol.onCommitDue?.(() => this.#queue.add(PASS))),
     )
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
     void Promise.all([...lists, this.#whenForwardingKnown(), leases?.whenKnown()]).then(() => {
@@ -149,7 +148,6 @@ export class SpeakerController implements Task {
     this.#recentChanges.stop()
     await this.#queue.stop()
     this.#lostNodes.stop()
-    this.#silentNodes.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
 
@@ -321,11 +319,10 @@ export class SpeakerController implements Task {
       members: membership.members(),
       interfaces: membership.interfaces(),
       reports: membership.reports(),
-      isColdStart: lifecycle.conduct.isColdStart,
       nodeWithoutApi: lifecycle.conduct.isolation.fromApi ? this.#options.node : undefined,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
-      silentNodes: this.#silentNodes.read(),
+      silentNodes: this.#silentNodes.read(this.#nodes.nodes),
       lostNodes: this.#lostNodes.read(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
       endpointsOf: service => this.#endpoints.endpointsOf(service),

@@ -42,6 +42,7 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     ...fakes,
     protocols: [fakes.layer2],
     hash: sha256,
+    links: { findUnanswered: async addresses => addresses, current: () => [] },
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
     nodes: kube.informer(nodes),

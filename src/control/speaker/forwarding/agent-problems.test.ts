@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
-import { AgentProblems } from './index.ts'
+import { agentProblemsReport } from './index.ts'
 
 const BLOCKED = '[{"feature":"keepConnections","code":"portBlocked","message":"the port is closed"}]'
 
@@ -11,9 +11,8 @@ test("each change of the agent's problems is published once, and another program
   const metrics = new FakeMetrics()
   const published: (string | undefined)[] = []
   let body = '[]'
-  new AgentProblems({
+  agentProblemsReport({
     node: 'a',
-    port: 17474,
     get: async () => ({ status: 200, body }),
     publish: json => published.push(json),
     metrics,

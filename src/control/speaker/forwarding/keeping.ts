@@ -1,60 +1,44 @@
-/** Asks the node agent beside this speaker whether it keeps connections, and tells the other speakers. */
-import { AGENT_KEEPING_PATH, parseAgentKeeping } from '../../../api/index.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
+/**
+ * Asks the node agent beside this speaker whether it keeps connections, and tells the other speakers. The agent holds
+ * each request until its answer changes, and the connection ends with its process. So the report is always current.
+ */
+import { AGENT_KEEPING_HOLD_MS, AGENT_KEEPING_PATH, type AgentKeeping, parseAgentKeeping } from '../../../api/index.ts'
 import type { Clock, HealthPublisher, Logger, Task } from '../../../ports/index.ts'
-import { Alarm } from '../../shared/alarm.ts'
-import type { HttpGet } from '../../shared/data-plane/index.ts'
-import { CHECK_INTERVAL_MS } from './check.ts'
+import type { LocalGet } from '../../shared/data-plane/index.ts'
+import { pollingTask } from '../../shared/polling.ts'
 
 export interface KeepingCheckOptions {
   /** The agent's probe port. */
   readonly port: number
-  readonly get: HttpGet
+  readonly get: LocalGet
   readonly membership: Pick<HealthPublisher, 'publishKeeping'>
   readonly clock: Clock
   readonly log: Logger
 }
 
-/** The pause after a change, because the agent may be starting. It grows by half while the answer stays the same. */
+/** The least time between two requests without a change. It grows by half, because there may be no agent at all. */
 const FIRST_PAUSE_MS = 1000
 const GROWTH = 1.5
+const HELD_ANSWER = { timeoutMs: AGENT_KEEPING_HOLD_MS + 1000 }
 
-export class KeepingCheck implements Task {
-  readonly name = 'check that connections are kept'
-  readonly #options: KeepingCheckOptions
-  readonly #alarm: Alarm
-  #message: string | undefined
-  #pauseMs = FIRST_PAUSE_MS
-  #isStopped = false
+export function keepingCheck({ port, get, membership, clock, log }: KeepingCheckOptions): Task {
+  const message = `connections may not be kept, because no node agent answers on port ${port}`
+  const withoutAgent = { keepsConnections: false, message }
+  let known: AgentKeeping | undefined
+  let pauseMs = 0
 
-  constructor(options: KeepingCheckOptions) {
-    this.#options = options
-    this.#alarm = new Alarm(options.clock, () => void this.#check())
+  const read = async () => {
+    const result = await get(`${AGENT_KEEPING_PATH}?known=${known?.keepsConnections ?? ''}`, HELD_ANSWER)
+    return 'body' in result ? parseAgentKeeping(result.body) : undefined
   }
-
-  start(): void {
-    void this.#check()
-  }
-
-  stop(): void {
-    this.#isStopped = true
-    this.#alarm.set(undefined)
-  }
-
-  async #check(): Promise<void> {
-    const { get, port, membership, clock, log } = this.#options
-    const result = await get({ address: parseAddress('127.0.0.1')!, port }, AGENT_KEEPING_PATH)
-    if (this.#isStopped) return
-    const answer = 'body' in result ? parseAgentKeeping(result.body) : undefined
-    const { keepsConnections, message } = answer ?? {
-      keepsConnections: false,
-      message: `connections may not be kept, because no node agent answers on port ${port}`,
-    }
+  const handle = (answer: AgentKeeping = withoutAgent) => {
+    const { keepsConnections, message: msg } = answer
     membership.publishKeeping?.(keepsConnections)
-    const hasChanged = message !== this.#message
-    this.#message = message
-    if (hasChanged) log.info({ event: 'keepConnections', keepsConnections, msg: message })
-    this.#pauseMs = hasChanged ? FIRST_PAUSE_MS : Math.min(GROWTH * this.#pauseMs, CHECK_INTERVAL_MS)
-    this.#alarm.set(clock.monotonic() + this.#pauseMs)
+    const hasChanged = msg !== known?.message
+    known = answer
+    if (hasChanged) log.info({ event: 'keepConnections', keepsConnections, msg })
+    pauseMs = hasChanged ? 0 : Math.min(GROWTH * pauseMs || FIRST_PAUSE_MS, AGENT_KEEPING_HOLD_MS)
+    return pauseMs
   }
+  return pollingTask({ name: 'check that connections are kept', clock, firstPauseMs: 0, read, handle })
 }

@@ -7,10 +7,10 @@
 import type { NodeResource } from '../../../api/kubernetes/index.ts'
 import { type Address, type Family, parseAddress } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
-import { type HttpGet, isRefused, KUBE_PROXY_METRICS_PORT, type LargeBody } from '../../shared/data-plane/index.ts'
+import { type HttpGet, isRefused, KUBE_PROXY_METRICS_PORT } from '../../shared/data-plane/index.ts'
 
 /** k3s serves the metrics of all its components on that port: megabytes, which take it seconds to collect. */
-const METRICS: LargeBody = { linePrefix: 'kubeproxy_', timeoutMs: 10_000 }
+const METRICS = { linePrefix: 'kubeproxy_', timeoutMs: 10_000 }
 /**
  * It has a series for each address family, from the first sync on. Older releases have one without labels, which is 0
  * until then.

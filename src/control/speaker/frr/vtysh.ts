@@ -3,7 +3,6 @@
 /** The fields that are used of `show bgp vrf all neighbors json`. */
 export interface FrrNeighbor {
   readonly remoteAs?: number
-  readonly localAs?: number
   readonly hostname?: string
   readonly remoteRouterId?: string
   /** `Established`, `Idle` and so on. */
@@ -14,7 +13,6 @@ export interface FrrNeighbor {
   readonly bgpTimerHoldTimeMsecs?: number
   readonly bgpTimerKeepAliveIntervalMsecs?: number
   readonly hostLocal?: string
-  readonly hostForeign?: string
   readonly connectionsEstablished?: number
   readonly lastResetTimerMsecs?: number
   readonly lastResetDueTo?: string

@@ -19,14 +19,14 @@ import type { VerdictSource } from '../../shared/node-verdict/index.ts'
 import type { Lifecycle, PauseDetector } from '../lifecycle/index.ts'
 import { ClientTracker, ElectionEvents } from './clients/index.ts'
 import { ConflictWatch } from './conflicts.ts'
+import { type HandoverOptions, Handovers } from './handovers.ts'
 import type { LinkOptions } from './local-links.ts'
 import { PendingGratuitous } from './pending-gratuitous.ts'
 import { Layer2Protocol } from './protocol.ts'
-import { Reclaims } from './reclaims.ts'
 import { UnansweredAddresses } from './unanswered.ts'
 import { Yielding } from './yielding.ts'
 
-export interface Layer2SideOptions extends LinkOptions {
+export interface Layer2SideOptions extends LinkOptions, Pick<HandoverOptions, 'updateAgentRules'> {
   readonly node: string
   readonly responder: Layer2Responder & AddressClaims & AddressScans & GratuitousRepetitions
   readonly membership: Membership
@@ -55,17 +55,18 @@ export interface Layer2Side {
 export function composeLayer2(options: Layer2SideOptions): Layer2Side {
   const { responder, membership, quietMs, keepsConnections, repliesWithPreviousMac } = options
   const gratuitous = new PendingGratuitous(responder, membership)
+  const handovers = new Handovers({ ...options, gratuitous })
   const clients: ClientTracker = new ClientTracker({
     ...options,
     responder: {
       onClaim: listener => responder.onClaim(listener),
       onPreviousOwnerLost: listener => responder.onPreviousOwnerLost(listener),
-      reannounce: address => gratuitous.reannounce(address),
+      reannounce: address => handovers.reannounce(address),
       repeat: addresses => gratuitous.repeat(addresses),
     },
     announcedServices: () => layer2.announcedServices(),
     addressesOf: service => layer2.addressesOf(service),
-    // A move breaks no connections that are kept, so a node that returns then announces its addresses at once.
+    // A move breaks no connections that are kept, so a node that returns then calls its clients back.
     successorLimitMs: keepsConnections ? 0 : quietMs,
   })
   const parts = { ...options, clients, claims: responder, scans: responder }
@@ -76,7 +77,7 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
     yielding,
     gratuitous,
     elections: new ElectionEvents({ ...parts, macsOf }),
-    reclaims: new Reclaims(parts),
+    handovers,
     unanswered: new UnansweredAddresses(parts),
   })
   const conflicts = new ConflictWatch({ ...parts, layer2 })

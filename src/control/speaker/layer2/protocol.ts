@@ -20,9 +20,9 @@ import type { ClientsView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '../announce/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 import { type ClientTracker, type ElectionEvents, isBecauseOf, isStaying, previousOwnersOf } from './clients/index.ts'
+import type { Handovers } from './handovers.ts'
 import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
 import type { PendingGratuitous } from './pending-gratuitous.ts'
-import type { Reclaims } from './reclaims.ts'
 import { answers, roleOf } from './role.ts'
 import type { UnansweredAddresses } from './unanswered.ts'
 import type { Yielding } from './yielding.ts'
@@ -34,7 +34,7 @@ export interface Layer2Options extends LinkOptions {
   readonly membership: LinkPublisher
   readonly clients: ClientTracker
   readonly elections: ElectionEvents
-  readonly reclaims: Reclaims
+  readonly handovers: Handovers
   readonly gratuitous: PendingGratuitous
   /** Leaves addresses to other speakers while this one may decide on stale information. */
   readonly yielding: Yielding
@@ -63,6 +63,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   #nodes: ClusterState['nodes'] = new Map()
   /** The members for which all Services were last decided. */
   #members: ClusterState['members']
+  /** The speaker has yet to decide on all Services without being held. */
+  #isJoining = true
   #dirty = false
   #released: Promise<void> | undefined
 
@@ -83,8 +85,9 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   finish(state: ClusterState): void {
     this.#members = state.members
+    this.#isJoining &&= state.held?.has(this.#options.node) === true
+    for (const name of this.#paused.difference(this.#pausedAfterPass)) this.#options.handovers.linkReturned(name)
     this.#pause(this.#pausedAfterPass)
-    this.#options.reclaims.finish(state)
   }
 
   #pause(paused: ReadonlySet<string>): void {
@@ -95,18 +98,17 @@ export class Layer2Protocol implements AnnounceProtocol {
   planner(state: ClusterState): AnnouncePlanner {
     const planner = new Layer2Planner(state)
     const local = this.#local()
-    const { node, clients, elections, reclaims, unanswered, lifecycle } = this.#options
+    const { node, clients, elections, handovers, unanswered, lifecycle } = this.#options
     this.#nodes = state.nodes
     elections.follow(state)
     // A speaker that starts beside active ones gets its first addresses from them, without having lost an election.
-    const joinsOthers = lifecycle.conduct.reclaims && !state.isColdStart
+    const joinsOthers = this.#isJoining && !lifecycle.conduct.isColdStart
 
     const announce = (admitted: Admitted, decision: Layer2Decision): Announcement => {
       const { key } = admitted.service
-      if (!lifecycle.conduct.awaitsRelease && reclaims.forget(key)) this.#dirty = true
       if (this.#announced.has(key)) elections.kept(admitted, state)
       else {
-        reclaims.won(admitted, state)
+        handovers.won(key, decision)
         elections.won(admitted, state, joinsOthers)
         if (joinsOthers) this.#elsewhere.notify(key)
       }
@@ -117,7 +119,7 @@ export class Layer2Protocol implements AnnounceProtocol {
 
     const standBy = (admitted: Admitted, decision: Layer2Decision): NotAnnounced => {
       const { key } = admitted.service
-      reclaims.forget(key)
+      handovers.lost(key, decision, this.addressesOf(key))
       elections.lost(admitted, state, { hasOwner: decision.hasOwner, wasAnnounced: this.#announced.has(key) })
       if (decision.hasOwner) this.#elsewhere.notify(key)
       if (decision.code === 'ownerMayBePausing') clients.report.addWait(decision.reasons()[0])
@@ -174,7 +176,6 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 
   deleteBalancer(service: string): void {
-    this.#options.reclaims.forget(service)
     this.#options.clients.sendInPass(service, { kind: 'withdrawn' }, false)
     if (!this.#announced.delete(service)) return
     this.#dirty = true
@@ -188,13 +189,13 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 
   async #updateResponder(): Promise<void> {
-    const { responder, elections } = this.#options
+    const { responder, elections, handovers } = this.#options
     this.#dirty = false
     try {
       const table = this.#table()
       const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
       const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
-      await responder.update(table, previousOwners)
+      await responder.update(table, previousOwners, handovers.takeHandedOver())
       elections.watchOwnersOf(this.announcedServices())
     } catch (error) {
       this.#dirty = true
@@ -211,9 +212,6 @@ export class Layer2Protocol implements AnnounceProtocol {
       clients.passRequests.add(listener),
       yielding.subscribe(listener),
       unanswered.subscribe(listener),
-      lifecycle.subscribe(['awaitsRelease'], () => {
-        if (!lifecycle.conduct.awaitsRelease) listener()
-      }),
       lifecycle.subscribe(['pausedLinks'], listener),
       lifecycle.subscribe(['isCutOff'], () => {
         for (const service of this.#announced.keys()) this.#listeners.notify(service)
@@ -233,6 +231,13 @@ export class Layer2Protocol implements AnnounceProtocol {
       subscriptions.end()
       elections.watchOwnersOf([])
     }
+  }
+
+  onCommitDue(listener: () => void): () => void {
+    return this.#options.handovers.listeners.add(() => {
+      this.#dirty = true
+      listener()
+    })
   }
 
   /**
@@ -297,23 +302,23 @@ export class Layer2Protocol implements AnnounceProtocol {
   #table(): AnnouncedAddress[] {
     const rows = new Map<string, AnnouncedAddress>()
     for (const [service, announcement] of this.#announced) {
+      if (this.#options.handovers.isWaiting(service)) continue
       const clients = this.#options.clients.of(service)
-      const interimOwner = this.#options.reclaims.interimOwnerOf(service)
-      const previousOwners = [...(interimOwner === undefined ? [] : [interimOwner]), ...previousOwnersOf(clients)]
+      const previousOwners = previousOwnersOf(clients)
       const previousMacs = (isStaying(clients) && clients.macs) || []
-      const isReclaimed = interimOwner !== undefined && previousOwners.length === 1
       for (const { address, interfaces } of liveAddresses(announcement)) {
         const text = formatAddress(address)
-        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs, isReclaimed }, rows.get(text)))
+        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs }, rows.get(text)))
       }
     }
     return this.#withoutPausedLinks([...rows.values()])
   }
 
   #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {
-    const paused = this.#paused
+    const names = this.#local().map(({ name }) => name)
+    const paused = this.#paused.union(new Set(names.filter(name => this.#options.handovers.isWaiting(name))))
     if (paused.size === 0) return rows
-    const open = new Set(this.#local().flatMap(({ name }) => (paused.has(name) ? [] : name)))
+    const open = new Set(names).difference(paused)
     return rows.map(({ interfaces, ...row }) => ({
       ...row,
       interfaces: interfaces === 'all' ? open : new Set([...interfaces].filter(name => open.has(name))),
@@ -344,6 +349,5 @@ function merge(row: AnnouncedAddress, other: AnnouncedAddress | undefined): Anno
     interfaces: all ? 'all' : new Set([...row.interfaces, ...other.interfaces]),
     previousOwners: (row.previousOwners ?? []).filter(node => other.previousOwners?.includes(node)),
     previousMacs: (row.previousMacs ?? []).filter(mac => other.previousMacs?.includes(mac)),
-    isReclaimed: row.isReclaimed || other.isReclaimed,
   }
 }

@@ -11,10 +11,12 @@ import { objectKey } from '../../../core/kubernetes/object.ts'
 import {
   type AddressScans,
   type Clock,
+  HANDOVER_MS,
   type Informer,
   type Interfaces,
   type Logger,
   type Members,
+  type Reannouncement,
   sleep,
   type Watches,
 } from '../../../ports/index.ts'
@@ -27,13 +29,15 @@ export interface UnansweredOptions {
   readonly scans: AddressScans
   readonly interfaces: Pick<Interfaces, 'current'>
   readonly services: Informer<ServiceResource>
-  readonly membership: Members
+  readonly membership: Members & Reannouncement
   readonly clock: Clock
   readonly log: Logger
 }
 
 /** An address must be unanswered so many times, because a frame may be lost or its owner may be busy. */
 const SCANS = 3
+/** A speaker that has just returned is no missing owner. It has this long to catch up, and to wait for its agent. */
+const RETURN_MS = DURATIONS.search + HANDOVER_MS.agent
 
 /** A Service whose election this node loses, and could win with another record. */
 interface Candidacy {
@@ -54,6 +58,7 @@ export class UnansweredAddresses {
   /** By Service. */
   readonly #candidacies = new Map<string, Candidacy>()
   #hasSeenRecord = false
+  #returnedMs = -Infinity
   #hasChanged = false
   #isChecking = false
   #isSampling = false
@@ -78,10 +83,13 @@ export class UnansweredAddresses {
 
   /** Starts the checks, and calls the listener when the Services have to be decided again. */
   subscribe(listener: () => void): () => void {
-    const { lifecycle, membership, services } = this.#options
+    const { lifecycle, membership, services, clock } = this.#options
     this.#listener = listener
     const subscriptions = new Subscriptions()
     subscriptions.add(
+      membership.onReunion?.(who => {
+        if (who === 'all speakers') this.#returnedMs = clock.monotonic()
+      }),
       membership.subscribe(() => void this.#checkAfterChanges()),
       lifecycle.subscribe(['name'], () => void Promise.all([this.#checkAfterChanges(), this.#sample()])),
       lifecycle.subscribe(['mayTakeUnanswered'], () => this.#giveBack()),
@@ -148,11 +156,14 @@ export class UnansweredAddresses {
     const { lifecycle, clock, log } = this.#options
     const mayTake = (one: Candidacy) =>
       lifecycle.conduct.mayTakeUnanswered && !one.isTaken && this.#candidacies.get(one.service) === one
+    const waitMs = () => this.#returnedMs + RETURN_MS - clock.monotonic()
+    while (waitMs() > 0) await sleep(clock, waitMs())
     let silent = candidacies.filter(mayTake)
     for (let count = 0; count < SCANS && silent.length > 0; count++) {
       if (count > 0) await sleep(clock, DURATIONS.betweenQueries)
       silent = (await this.#scan(silent)).filter(mayTake)
     }
+    if (waitMs() > 0) return false
     for (const one of silent) {
       one.isTaken = true
       const { code: event, message: msg } = UNANSWERED

@@ -35,6 +35,8 @@ export interface YieldingOptions {
 const GIVEN_UP = 3
 /** If a node answers the queries for this many addresses in a row, its other claims need no query. */
 const CONFIRMED = 10
+/** When a node is back, all others give up together what they took over. So they count as one for `GIVEN_UP`. */
+const ALL_SUCCESSORS = '*'
 
 /** An address of this node that another speaker claimed. */
 interface Contested {
@@ -46,11 +48,15 @@ interface Contested {
   incumbent?: string
   /** The claim came while this node lacked its memberlist address. */
   readonly duringAddressLoss?: boolean
+  /** The claim came while the link was paused after a fault. */
+  readonly onPausedLink?: boolean
   /** When to ask who answers for it. */
   queryAtMs: number
   /** The node that this one leaves the address to. */
   owner?: string
 }
+
+const isResumed = ({ claimant, owner }: Contested) => claimant === undefined && owner === undefined
 
 /**
  * A speaker that has lost the API server or its memberlist address is isolated: it decides on stale information. If
@@ -65,6 +71,7 @@ export class Yielding implements Task {
   readonly #subscriptions = new Subscriptions()
   #timer: Timer | undefined
   #isQuerying = false
+  #lastWasResumed = false
   /** The node that was last found not to answer, and for how many addresses in a row. */
   #silent = { node: '', count: 0 }
   /** The node to which an address was last yielded, and how many addresses it has got in a row. */
@@ -111,13 +118,15 @@ export class Yielding implements Task {
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
     if (!facesClients(interfaces, name, parseAddress(ip)!) || this.#isOrdinaryTakeover(ip)) return
     const nowMs = clock.monotonic()
+    const onPausedLink = lifecycle.conduct.pausedLinks.includes(name)
     this.#contested.set(ip, {
       interface: name,
+      onPausedLink,
       claimedMs: nowMs,
       claimant,
       duringAddressLoss: this.#hasLostAddress,
       queryAtMs: nowMs + DURATIONS.takeover,
-      incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
+      incumbent: onPausedLink || this.#hasLostAddress ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
   }
@@ -184,7 +193,6 @@ export class Yielding implements Task {
 
   /** A starting speaker claims its addresses before it becomes active, and only then does this one give them up. */
   #waitForStartingClaimants(): void {
-    if (this.#contested.size === 0) return
     const { membership, clock } = this.#options
     const starting = membership.starting?.()
     for (const contested of this.#contested.values())
@@ -208,12 +216,15 @@ export class Yielding implements Task {
     if (yielded.length > 0) this.#listeners.notify()
   }
 
-  /** Asks about the address that has waited longest. */
+  /** Asks about the address that has waited longest. Resumed ones can be many, so they take turns with the rest. */
   async #queryNext(): Promise<void> {
     const { claims, clock } = this.#options
-    const [next] = [...this.#contested].sort(([, a], [, b]) => a.queryAtMs - b.queryAtMs)
-    if (this.#isQuerying || next === undefined || next[1].queryAtMs > clock.monotonic()) return
+    const due = [...this.#contested].filter(([, { queryAtMs }]) => queryAtMs <= clock.monotonic())
+    due.sort(([, a], [, b]) => a.queryAtMs - b.queryAtMs)
+    const next = due.find(([, one]) => isResumed(one) !== this.#lastWasResumed) ?? due[0]
+    if (this.#isQuerying || next === undefined) return
     const [ip, contested] = next
+    this.#lastWasResumed = isResumed(contested)
     this.#isQuerying = true
     const macs = await claims.whoHas(parseAddress(ip)!, contested.interface)
     this.#isQuerying = false
@@ -238,11 +249,13 @@ export class Yielding implements Task {
     for (const contested of this.#contested.values()) if (contested.claimant === node) contested.incumbent = node
   }
 
-  #countSilence(node: string, { duringAddressLoss }: Contested): void {
+  #countSilence(owner: string, { duringAddressLoss, onPausedLink }: Contested): void {
+    const node = onPausedLink ? ALL_SUCCESSORS : owner
     this.#silent = { node, count: this.#silent.node === node ? this.#silent.count + 1 : 1 }
     // When the memberlist address is back, all other speakers give up at the same time what they took over.
     if (duringAddressLoss && !this.#hasLostAddress) this.#resume(one => one.duringAddressLoss === true)
-    else if (this.#silent.count >= GIVEN_UP) this.#resume(({ owner }) => owner === node)
+    else if (this.#silent.count >= GIVEN_UP)
+      this.#resume(one => (onPausedLink ? one.onPausedLink === true : one.owner === node))
   }
 
   #yieldsTo(other: string, { owner }: Contested): boolean {

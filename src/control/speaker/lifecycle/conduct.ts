@@ -7,15 +7,13 @@ import { type Isolation, isolationOf, stalenessOf } from './isolation.ts'
 import type { Facts, State } from './state.ts'
 import { isRejoining } from './step.ts'
 
-export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs' | 'reclaims'> {
+export interface Conduct extends Pick<State, 'isColdStart' | 'verifiedMs'> {
   readonly name: SpeakerStateName
   readonly isolation: Isolation
   /** The node has lost its link, or most speakers at once. They probably still have the addresses that it takes. */
   readonly isCutOff: boolean
   /** The speaker announces nothing yet, because others are starting too. */
   readonly waitsForOthers: boolean
-  /** Interim owners may still be releasing its addresses. */
-  readonly awaitsRelease: boolean
   /** The speaker's watches have not caught up. */
   readonly isBehind: boolean
   /** The speaker has lacked the API server for long while most others had it, so they are preferred. */
@@ -46,8 +44,6 @@ export const STARTING: Conduct = {
   isolation: { fromPeers: false, fromMajority: undefined, fromApi: false, fromAddress: false },
   isColdStart: false,
   verifiedMs: -Infinity,
-  reclaims: true,
-  awaitsRelease: false,
   isBehind: false,
   isOutdated: false,
   mayTakeUnanswered: false,
@@ -71,8 +67,6 @@ export function conductOf(state: State, facts: Facts): Conduct {
     waitsForOthers: phase.at === 'cold start',
     isColdStart: state.isColdStart,
     verifiedMs: state.verifiedMs,
-    reclaims: state.reclaims,
-    awaitsRelease: state.releaseUntilMs !== undefined,
     isBehind,
     isOutdated: state.freshness.isOutdated,
     mayTakeUnanswered: isBehind && !facts.isUnheard && (name === 'Active' || name === 'Isolated(API)'),

@@ -38,8 +38,6 @@ export const DURATIONS = {
    */
   samplePerSpeaker: 100,
   betweenSampleRounds: 3000,
-  /** How long a new speaker asks the interim owners to release its addresses. The responder waits half as long. */
-  reclaim: 2000,
   /**
    * How long routes with policy Local wait for the watches. There is a limit because the API server may be down while
    * this node has the only endpoint.

@@ -35,10 +35,6 @@ export type Input =
   | `reannounce ${Reannouncers}`
   /** An address has two owners or may have none, so one of the speakers may have missed a change. */
   | 'verify watches'
-  /** It asks an interim owner to release an address. */
-  | 'reclaim'
-  /** It has decided on all Services without being held, so it has taken back all that is its own. */
-  | 'reclaimed all'
   | 'stop'
 
 export type Effect = 'activate' | 'reopen watches' | 'ask others to announce' | 'announce again'
@@ -111,10 +107,6 @@ export interface State {
   readonly freshness: Freshness
   /** When the input `verify watches` last reopened the watches. */
   readonly verifiedMs: number
-  /** The speaker has just started, so it takes its addresses back from the interim owners. */
-  readonly reclaims: boolean
-  /** Until when it waits for the interim owners to release these addresses. */
-  readonly releaseUntilMs?: number
   readonly routers: Routers
   readonly holdDown: HoldDown
   readonly reannouncement?: { readonly dueMs: number; readonly latestMs: number; readonly isForAll: boolean }
@@ -129,7 +121,6 @@ export const INITIAL: State = {
   api: { at: 'current' },
   freshness: { isOutdated: false },
   verifiedMs: -Infinity,
-  reclaims: true,
   routers: { at: 'connected' },
   holdDown: { at: 'off', sinceMs: -Infinity, untilMs: -Infinity, factor: 1, interfaces: new Map() },
 }

@@ -62,8 +62,6 @@ class LifecycleReplay implements Replay {
       waits: waitsForOthers,
       paused: pausedLinks.length > 0,
       [`holds ${heldRoutes} routes`]: heldRoutes !== 'none',
-      'awaits release': conduct.awaitsRelease,
-      'has its addresses': !conduct.reclaims,
       outdated: conduct.isOutdated,
       ...standing,
     }

@@ -27,8 +27,6 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
     api,
     freshness: nextFreshness(before.freshness, api, facts),
     verifiedMs: verifies ? facts.nowMs : before.verifiedMs,
-    reclaims: before.reclaims && input !== 'reclaimed all',
-    releaseUntilMs: nextRelease(before, facts, input),
     routers: nextRouters(before, facts),
     holdDown: nextHoldDown(before, facts),
     reannouncement,
@@ -42,8 +40,7 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
 export function nextStepMs(state: State, { nowMs, hasLostAddress }: Facts): number {
   const { phase, contact, api, routers, holdDown, reannouncement } = state
   if (phase.at === 'stopping') return Infinity
-  const times = [holdDown.untilMs, state.releaseUntilMs ?? Infinity, ...state.paused.values()]
-  times.push(state.freshness.untilMs ?? Infinity)
+  const times = [holdDown.untilMs, state.freshness.untilMs ?? Infinity, ...state.paused.values()]
   if (phase.at === 'cold start') times.push(phase.untilMs ?? Infinity)
   if (reannouncement !== undefined) times.push(reannouncement.dueMs)
   if (isRejoining(state)) times.push(nowMs + DURATIONS.pollWhileRejoining)
@@ -82,15 +79,6 @@ function nextStart(
     { phase: isOver ? deciding : { at: 'cold start', untilMs }, isColdStart: isColdStart || activates },
     activates ? ['activate'] : [],
   ]
-}
-
-function nextRelease(
-  { releaseUntilMs: untilMs = -Infinity }: State,
-  { nowMs }: Facts,
-  input: Input,
-): number | undefined {
-  if (nowMs < untilMs) return untilMs
-  return input === 'reclaim' ? nowMs + DURATIONS.reclaim : undefined
 }
 
 function stillReturning({ returningUntilMs: untilMs = -Infinity }: State, facts: Facts): number | undefined {

@@ -13,7 +13,6 @@ import type {
   SpeakerLiveness,
   Standing,
   Task,
-  Timer,
 } from '../../../ports/index.ts'
 import type { Changes, Snapshot } from './changes.ts'
 import { LiveView } from './live-view.ts'
@@ -44,8 +43,6 @@ export interface CombinedOptions {
 }
 
 const REJOIN_EVERY_MS = 500
-/** This node takes its addresses back, which needs some milliseconds, before it tells the others to release them. */
-const RELEASE_DELAY_MS = 50
 const NO_EVIDENCE: ReadonlyMap<string, DirectEvidence> = new Map()
 
 /** Combines memberlist with the direct heartbeats, which detect a crash within half a second. */
@@ -61,8 +58,6 @@ export class CombinedMembership implements Membership, Task {
   readonly #view: LiveView
   #pinned: Observations | undefined
   #held: ReadonlySet<string> = new Set()
-  #isHeld = false
-  #releaseTimer: Timer | undefined
   #rejoinedMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
 
@@ -110,7 +105,6 @@ export class CombinedMembership implements Membership, Task {
     this.#view.freeze()
     this.#unfollow()
     this.#pings.stop()
-    this.#releaseTimer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
   }
 
@@ -160,7 +154,7 @@ export class CombinedMembership implements Membership, Task {
     const { node } = this.#options
     const view = this.#view.current()
     const held = new Set(view.held)
-    if (this.#isHeld) held.add(node)
+    if (this.#own.current.held) held.add(node)
     else held.delete(node)
     this.#held = keepSet(this.#held, held)
     return this.#held
@@ -250,11 +244,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   setStanding(standing: Standing): void {
-    this.#isHeld = standing.held
-    this.#releaseTimer?.cancel()
-    if (this.#own.current.held && !standing.held)
-      this.#releaseTimer = this.#options.clock.after(RELEASE_DELAY_MS, () => this.#own.change(standing))
-    else this.#own.change(standing)
+    this.#own.change(standing)
   }
 
   isolated(): ReadonlySet<string> {

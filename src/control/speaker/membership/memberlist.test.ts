@@ -408,8 +408,6 @@ test('a node that joins stable ones is held, and none is held when all start tog
   await net.clock.advanceAsync(2000, 10)
   assert.deepEqual(held(a, b, c), ['c', 'c', 'c'])
   while (held(c).join() !== '') await net.clock.advanceAsync(1)
-  await net.clock.advanceAsync(45)
-  assert.deepEqual(held(a, b), ['c', 'c'], 'the others do not release them yet')
   await net.clock.advanceAsync(10)
   assert.deepEqual(held(a, b, c), ['', '', ''])
 })

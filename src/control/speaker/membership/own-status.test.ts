@@ -33,17 +33,6 @@ test('speakers tell each other that they are isolated', async () => {
   assert.deepEqual([...setup.membership.isolated()], ['b'])
 })
 
-test('a held node takes its addresses back before it tells the others to release them', async () => {
-  const setup = await new MembershipSetup().start()
-  const seen = () => [setup.membership.held().has('a'), setup.gossip.at(-1)?.held]
-  setup.membership.setStanding({ held: true, stable: false, isolated: false })
-  assert.deepEqual(seen(), [true, true])
-  setup.membership.setStanding({ held: false, stable: true, isolated: false })
-  assert.deepEqual(seen(), [false, true])
-  setup.eventsIn(50)
-  assert.deepEqual(seen(), [false, false])
-})
-
 test('subnets are part of each later report, and a change makes this speaker decide again', async () => {
   const setup = await new MembershipSetup().start()
   const { membership, gossip } = setup

@@ -19,7 +19,7 @@ import type { VerdictListener } from '../../../shared/node-verdict/index.ts'
 const ADDRESS = parseAddress('192.168.1.10')!
 const others = ['node-b', 'node-c']
 
-function speaker(reclaims = false, twins: readonly Service[] = []) {
+function speaker(twins: readonly Service[] = []) {
   const watchers = new Map<string, VerdictListener>()
   const watch = (node: string, listener: VerdictListener) => {
     watchers.set(node, listener)
@@ -27,7 +27,6 @@ function speaker(reclaims = false, twins: readonly Service[] = []) {
   }
   const { clock, log, metrics, responder, layer2 } = startLayer2({
     node: 'node-c',
-    quietMs: reclaims ? 60_000 : 0,
     verdicts: { watch },
   })
   /** One pass over `default/web` as the speaker controller does it. */
@@ -172,61 +171,6 @@ test('only stopped nodes that come earlier in the election count, the last one t
   assert.deepEqual(await last.pass(scenario, { 'node-a': 1, 'node-b': 0 }), ['192.168.1.240 after node-a,node-b'])
 })
 
-// The order for 192.168.1.241 is node-c, node-a, node-b: while this one was absent node-a had it.
-const mine = { service: aService({ ips: ['192.168.1.241'] }) }
-
-test('a speaker that starts asks the interim owner for its addresses', async () => {
-  const { pass, responder, logged } = speaker(true)
-  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
-  assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.10'])
-  assert.deepEqual(logged(), ['took back from node-a'])
-  assert.ok(responder.rows[0]!.isReclaimed)
-  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
-  assert.equal(logged().length, 1)
-})
-
-test('with --quiet-takeover=0, or without an interim owner, a speaker that starts announces at once', async () => {
-  const unsuppressed = speaker(false)
-  let calls = 0
-  unsuppressed.layer2.subscribe(() => calls++)
-  assert.deepEqual(await unsuppressed.pass(mine), ['192.168.1.241'])
-  unsuppressed.clock.advance(1)
-  assert.equal(calls, 0)
-  assert.deepEqual(await speaker(true).pass({ ...mine, members: ['node-c'] }), ['192.168.1.241'])
-  assert.deepEqual(await speaker(true).pass({ ...mine, members: undefined }), ['192.168.1.241'])
-})
-
-test('an address that it gets later is announced at once', async () => {
-  const { pass } = speaker(true)
-  await pass({})
-  assert.deepEqual(await pass(mine), ['192.168.1.241'])
-})
-
-test('an address that it gets later is announced at once, also beside one that it took back', async () => {
-  const { pass } = speaker(true)
-  await pass(mine)
-  const service = aService({ name: 'later', ips: ['10.0.0.9'] })
-  const ads = [anAdvertisement({ preferredNodes: new Map([['node-c', 10]]) })]
-  assert.deepEqual(await pass({ service, ads }), ['10.0.0.9', '192.168.1.241 after node-a'])
-})
-
-test('with --hold-down it asks for its addresses when that time is over', async () => {
-  const { pass } = speaker(true)
-  assert.deepEqual(await pass({ ...mine, held: ['node-c'] }), [])
-  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
-})
-
-test('the interim owner is forgotten after 2 s', async () => {
-  const { clock, layer2, pass, responder } = speaker(true)
-  let calls = 0
-  layer2.subscribe(() => calls++)
-  await pass(mine)
-  clock.advance(1999)
-  assert.deepEqual([calls, await pass(mine)], [0, ['192.168.1.241 after node-a']])
-  clock.advance(1)
-  assert.deepEqual([calls, await pass(mine), responder.previousOwners], [1, ['192.168.1.241'], []])
-})
-
 test('the table is sent only when the previous owners change', async () => {
   const { pass, responder } = speaker()
   for (const ready of [true, true, false, false]) await pass({ members: others }, { 'node-a': 0 }, { ready })
@@ -249,7 +193,7 @@ test('clients move when one of two nodes without a speaker dies', async () => {
 })
 
 test('there is one log line for each node, with the number of its Services', async () => {
-  const one = speaker(false, [aService({ name: 'twin' })])
+  const one = speaker([aService({ name: 'twin' })])
   await one.pass({ members: others }, { 'node-a': 0 })
   await one.pass({})
   await one.pass({})

@@ -61,7 +61,7 @@ export class ClientsReport {
     if (end !== undefined && isStaying(before)) {
       const node = end.node ?? before.with[0]!
       const msg = `gratuitous ARP no longer suppressed for ${node}: ${end.message}`
-      this.add({ event: `${STAYS[before.why].event}Ended`, node, reason: end.code, clients: describe(), msg })
+      this.#add({ event: `${STAYS[before.why].event}Ended`, node, reason: end.code, clients: describe(), msg })
     }
     if (!isStaying(clients)) return
     // After a deletion, this node holds nothing back until it wins the Service again.
@@ -70,15 +70,15 @@ export class ClientsReport {
     if (clients.why === 'absent speaker') this.#quietTakeovers.inc()
     const { event, msg } = STAYS[clients.why]
     for (const node of clients.with)
-      this.add({ event, node, clients: describe(), msg: `${msg} ${node}, gratuitous ARP suppressed` })
+      this.#add({ event, node, clients: describe(), msg: `${msg} ${node}, gratuitous ARP suppressed` })
   }
 
   /** This node has won an election, and leaves the clients with a silent node for now. */
   addWait({ code, message, object }: Reason): void {
-    this.add({ event: code, node: object!.name, msg: message })
+    this.#add({ event: code, node: object!.name, msg: message })
   }
 
-  add(line: Line): void {
+  #add(line: Line): void {
     this.#lines.set(line.msg, { ...line, services: (this.#lines.get(line.msg)?.services ?? 0) + 1 })
   }
 

@@ -16,7 +16,7 @@ const STALE = { code: 'apiServerLost', message: 'no API server' } as const
 /** Each input, and what it does with the groups of its pattern. */
 const INPUTS: [RegExp, (setup: ClientsSetup, ...groups: string[]) => unknown][] = [
   [/^(start|connections are kept|a wakes|explain)$/, () => {}],
-  [/^a starts beside others$/, ({ lifecycle }) => lifecycle.set({ reclaims: true })],
+  [/^a starts beside others$/, ({ lifecycle }) => lifecycle.set({ isColdStart: false })],
   [/^a is (sure|unsure|changing)$/, ({ lifecycle }, certainty) => lifecycle.set({ certainty } as Conduct)],
   [/^a is (cut off|connected)$/, ({ lifecycle }, how) => lifecycle.set({ isCutOff: how === 'cut off' })],
   [/^a is asked to announce$/, ({ lifecycle }) => lifecycle.announceAgain.notify()],
