@@ -121,6 +121,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'forecast', nodes: 3, proxy: 'nftables', scenarios: ['forecast'] },
   { name: 'test-frr-k8s', nodes: 2, proxy: 'nftables', images: 'frr', scenarios: ['test-command-frr-k8s'] },
   { name: 'open', nodes: 3, proxy: 'nftables', scenarios: ['open-connections'] },
+  { name: 'flaps', nodes: 3, proxy: 'nftables', scenarios: ['flaps'] },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'] },
   { name: 'fail-back', nodes: 3, proxy: 'nftables', scenarios: ['no-fail-back'] },
   { name: 'sharing', nodes: 3, proxy: 'nftables', scenarios: ['shared-address'] },

@@ -116,6 +116,7 @@ const TABLE: readonly Row[] = [
   ['cluster/forecast', 'weekly', 12.6, 'cluster --cluster forecast'],
   ['cluster/test-frr-k8s', 'weekly', 2.5, 'cluster --cluster test-frr-k8s'],
   ['cluster/open', 'weekly', 3.6, 'cluster --cluster open'],
+  ['cluster/flaps', 'weekly', 4, 'cluster --cluster flaps'],
   ['cluster/returning', 'weekly', 1.6, 'cluster --cluster returning'],
   ['cluster/fail-back', 'weekly', 2.8, 'cluster --cluster fail-back'],
   ['cluster/sharing', 'weekly', 3.1, 'cluster --cluster sharing'],

@@ -1,6 +1,7 @@
 /** Open connections stay with their node while its speaker is absent, behind a router that repeats ARP and NDP. */
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../../src/lab/index.ts'
 import { setTable } from '../../framework/faults/network.ts'
 import {
@@ -13,6 +14,9 @@ import {
 } from '../../framework/lab/harness.ts'
 import { noneBreaks, openBehindRouter, repeatResolution } from '../../framework/traffic/connections/index.ts'
 import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/index.ts'
+
+/** After a shorter one, the owner calls its clients back. */
+const HANG_MS = 7000
 
 const MANIFEST = [
   layer2Yaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]),
@@ -71,6 +75,25 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       await flushRouter()
       await noneBreaks(connections)
     })
+
+  test('none breaks when the owner wakes from a hang in which the router has asked for its addresses', async t => {
+    await ownerIsBack()
+    const hang = sleep(HANG_MS)
+    lab.freeze(owner)
+    t.after(() => lab.heal())
+    await flushRouter()
+    for (const address of addresses) await lab.router.exec(['ping', '-c1', '-W0.2', address])
+    await waitFor(
+      () => lab.plan.nodes.some(({ name }) => /"reason":"hung"/.test(lab.logs(`speaker-${name}`))),
+      'a move',
+    )
+    await hang
+    const connections = await openBehindRouter(t, lab.plan, addresses)
+    await lab.heal()
+    await waitFor(() => lab.logs(`speaker-${owner}`).includes('quietReturn'), `${owner} to wake`)
+    await noneBreaks(connections)
+    await restart() // which calls the clients back
+  })
 
   test('behind a switch that drops replies with the MAC of another port, clients get the interim owner', async t => {
     await open(t)

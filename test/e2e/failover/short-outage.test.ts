@@ -71,4 +71,14 @@ test('a link flap', { skip: whyNoLab() }, async t => {
     })
     assert.equal(logs().split('ownerMayBePausing').length, waits)
   })
+
+  await t.test('moves no address just after the agents of the other nodes have died', async () => {
+    await flap(async () => {
+      for (const node of NODES.filter(other => other !== OWNER))
+        process.kill(lab.pid(`return-path-${node}`)!, 'SIGKILL')
+      await lab.cut(OWNER)
+      await sleep(FLAP_MS)
+      assert.ok(await sendsTo(lab.client, address, lab.node(OWNER)))
+    })
+  })
 })

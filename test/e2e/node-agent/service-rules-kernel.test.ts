@@ -125,7 +125,17 @@ describe("the node agent's rules for Services", {
     assert.deepEqual([await check(), options.problems.current[0]?.code, hasRules()], [undefined, 'kernelError', false])
     const unknown = 'cannot install the rules: a module is missing'
     assert.equal(options.problems.current[0]!.message, unknown)
-    assert.deepEqual(await probeRoutes![CONNECTIONS_PATH]!(), asJson({ unknown }))
+    assert.deepEqual(await probeRoutes![CONNECTIONS_PATH]!(new URLSearchParams()), asJson({ unknown }))
+  })
+
+  test('the agent learns that another program has flushed the ruleset', async () => {
+    const kernel = new LinuxPassing(7952)
+    kernel.install({ addresses: [], links: [], routes: [], resetsUnknown: true })
+    let changes = 0
+    kernel.onRulesetChange(() => changes++)
+    node.sh('nft flush ruleset')
+    await waitFor(() => changes > 0, 'the notification')
+    assert.equal(kernel.isIntact(), false)
   })
 
   for (const [how, port, isGroupTaken] of [
