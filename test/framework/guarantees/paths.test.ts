@@ -105,6 +105,6 @@ test('a guarantee is not reported for a history that cannot break it', () => {
   )
   assert.deepEqual(
     inSimulation.filter(name => !real.includes(name)),
-    ['no-dead-route', 'endpoints-removed', 'short-outage'],
+    ['no-dead-route', 'endpoints-removed', 'short-outage', 'always-answered', 'connections-kept'],
   )
 })
