@@ -1,7 +1,5 @@
 /** What an informer needs, reads and keeps, and its times. */
-
-import type { KubeObject } from '../../core/kubernetes/object.ts'
-import { LAST_APPLIED } from '../../core/kubernetes/object.ts'
+import { type KubeObject, LAST_APPLIED } from '../../core/kubernetes/object.ts'
 import type { Clock, Logger, Random } from '../../ports/index.ts'
 import type { KubeClient } from './client.ts'
 import { backoffMs } from './retry.ts'

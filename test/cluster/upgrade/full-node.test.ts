@@ -54,7 +54,7 @@ for (const [tool, install] of Object.entries(INSTALLATIONS))
     assert.equal(await isFillerThere(), true)
   })
 
-test('an upgrade of the manifests gives up the requests and classes of 0.9.0, and a rollback regains them', async () => {
+test('an upgrade of manifests gives up the requests and classes of 0.9.0, and a rollback regains them', async () => {
   const objects = parseManifests(readFileSync(MANIFESTS, 'utf8'))
   for (const pod of objects.flatMap(({ spec }) => spec?.template?.spec ?? [])) {
     const isController = pod.containers[0]!.name === 'controller'

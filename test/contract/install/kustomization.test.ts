@@ -133,7 +133,7 @@ describe("a kustomization with upstream's manifests", needsUpstream(), () => {
     )
   })
 
-  test("a speaker's request of 25m from an earlier file is not raised, because nobody has looked for room", async () => {
+  test("a speaker's 25m from an earlier file is not raised, because nobody has looked for room", async () => {
     const repository = new Repository('native', '0.15.2')
     await repository.follow()
     repository.write('metallb-ts.yaml', repository.read('metallb-ts.yaml').replace('cpu: 100m', 'cpu: 25m'))
