@@ -5,7 +5,7 @@
 
 /** On the agent's probe port. */
 export const AGENT_PROBLEMS_PATH = '/problems'
-/** With `?known=true` or `?known=false`, the answer waits until it differs from that, or for `AGENT_KEEPING_HOLD_MS`. */
+/** With `?known=true` or `false`, the answer waits until it differs from that, or for `AGENT_KEEPING_HOLD_MS`. */
 export const AGENT_KEEPING_PATH = '/keeping'
 export const AGENT_KEEPING_HOLD_MS = 15_000
 /** With `?after=` and a `HandoverCause`. The answer waits until the rules have the connections of all other nodes. */

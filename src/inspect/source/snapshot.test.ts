@@ -138,14 +138,14 @@ test('no kind is read twice from one namespace', () => {
   assert.deepEqual(placesOf('daemonsets', 'kube-system'), ['kube-system'])
 })
 
-test('validate gets the Secrets too, and the kinds of the configuration that were not read', async () => {
+test('validate gets the Secrets too, and learns which of its kinds were not read', async () => {
   const denied = { 'bgppeers in lb': 'FORBIDDEN', 'bfdprofiles in lb': 'NOT_FOUND', services: 'FORBIDDEN' } as const
   const { objects, unread } = await readLive(kubeWith(denied), namespace)
   assert.deepEqual(
     objects.map(({ kind }) => kind),
     ['IPAddressPool', 'L2Advertisement', 'Node', 'ServiceCIDR', 'Secret', 'Pod'],
   )
-  assert.deepEqual(unread, ['BFDProfile', 'BGPPeer'])
+  assert.deepEqual(unread, ['BFDProfile', 'BGPPeer', 'Service'])
 })
 
 for (const what of ['ipaddresspools in lb', 'l2advertisements in lb', 'communities in lb', 'namespaces'])

@@ -44,7 +44,7 @@ const RELEASE_MS = 1000
 const OTHER_INTERFACES_MS = 50
 /** If this thread has stood still for so long, other nodes may have taken its addresses. */
 const PAUSE_MS = 400
-/** A thread that is late again and again lacks a processor. If it dropped its requests each time, it would answer none. */
+/** A thread that is often late lacks a processor. If it dropped its requests each time, it would answer none. */
 const MIN_BETWEEN_PAUSES_MS = 5000
 
 type Sockets<K, L extends Link> = Pick<NeighborResponderOptions<K, L>, 'open' | 'watch' | 'unwatch'>

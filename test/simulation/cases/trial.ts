@@ -10,7 +10,7 @@ import { appPod, sliceObject } from '../kubernetes/objects.ts'
 import { plainSetup, type ServicePlan, type Setup } from '../setup.ts'
 
 export const LOSSY = { loss: 0.005, jitterMs: 2 }
-/** Clients stay with a successor only where a move would reset their connections. Failovers are as fast all the same. */
+/** Clients stay with a successor only where a move would reset their connections. Failovers are still fast. */
 export const WITHOUT_AGENT = { keepConnections: false, flags: ['--failure-detection-time=400ms'] }
 /** Heartbeats are back in the ring after this time, and the first announcements have ended. */
 export const QUIET_MS = 6000

@@ -157,7 +157,7 @@ for (const [name, happen] of Object.entries(EVENTS))
     assert.equal(agent.hasSent('request'), true)
   })
 
-test('an idle agent writes removed rules again at once, and nothing after the transaction of another program', async () => {
+test('an idle agent writes removed rules again at once, and nothing after another program's change', async () => {
   const { clock, kernel, commits, hasSent } = await idleAgent()
   commits.notify()
   clock.advance(1)
@@ -194,7 +194,7 @@ test('before a move, the agent confirms its rules as soon as a new holder has an
   assert.equal(confirmed.mock.calls[0]?.result, 1)
 })
 
-test('after a return, the agent asks for claims, and confirms its rules when all holders have had time to answer', async () => {
+test('after a return, the agent asks for claims, and confirms its rules after the time for answers', async () => {
   const { agent, clock, hasSent } = await idleAgent()
   const confirmed = mock.fn()
   void agent.updateRules('return').then(confirmed)

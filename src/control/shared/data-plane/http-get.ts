@@ -1,4 +1,4 @@
-/** A GET request to kube-proxy or the node agent. Node's HTTP client would cost an idle speaker more CPU time and memory. */
+/** A GET request to kube-proxy or the node agent. Node's client would cost an idle speaker more CPU time and memory. */
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
 

@@ -19,7 +19,6 @@ export interface KeepingCheckOptions {
 /** The least time between two requests without a change. It grows by half, because there may be no agent at all. */
 const FIRST_PAUSE_MS = 1000
 const GROWTH = 1.5
-const HELD_ANSWER = { timeoutMs: AGENT_KEEPING_HOLD_MS + 1000 }
 
 export function keepingCheck({ port, get, membership, clock, log }: KeepingCheckOptions): Task {
   const message = `connections may not be kept, because no node agent answers on port ${port}`
@@ -28,7 +27,8 @@ export function keepingCheck({ port, get, membership, clock, log }: KeepingCheck
   let pauseMs = 0
 
   const read = async () => {
-    const result = await get(`${AGENT_KEEPING_PATH}?known=${known?.keepsConnections ?? ''}`, HELD_ANSWER)
+    const path = `${AGENT_KEEPING_PATH}?known=${known?.keepsConnections ?? ''}`
+    const result = await get(path, { timeoutMs: AGENT_KEEPING_HOLD_MS + FIRST_PAUSE_MS })
     return 'body' in result ? parseAgentKeeping(result.body) : undefined
   }
   const handle = (answer: AgentKeeping = withoutAgent) => {

@@ -42,7 +42,7 @@ export class Handovers {
     else this.#owners.delete(service)
   }
 
-  /** If the former owner may have died or lost its endpoints, nobody serves the clients, and this node must not wait. */
+  /** If the former owner may have died or lost its endpoints, nobody serves the clients. Then there is no wait. */
   won(service: string, { candidates }: Layer2Decision): void {
     if (this.#owners.get(service)?.isSubsetOf(candidates)) void this.#wait(service, 'move')
     this.#owners.delete(service)
