@@ -118,14 +118,18 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#responders = [this.#arp, this.#ndp]
   }
 
-  /** Call it after a sleep, before frames are received. `lateMs` is by how much the thread has overslept. */
-  setTime(now: number, lateMs = 0): void {
+  /**
+   * Call it after a sleep, before frames are received. `lateMs` is by how much the thread has overslept. Returns
+   * whether that was a pause, whose requests are dropped.
+   */
+  setTime(now: number, lateMs = 0): boolean {
     this.#nowMs = now
     this.#arp.setTime(now)
     this.#ndp.setTime(now)
-    if (lateMs < PAUSE_MS || now - this.#pausedMs < MIN_BETWEEN_PAUSES_MS) return
+    if (lateMs < PAUSE_MS || now - this.#pausedMs < MIN_BETWEEN_PAUSES_MS) return false
     this.#pausedMs = now
     for (const responder of this.#responders) responder.dropBacklog()
+    return true
   }
 
   /** `changes` lead from the previous interfaces to these. */

@@ -17,7 +17,7 @@ interface ReceiverOptions<K, L extends Link>
   readonly isOwnMac: (mac: string | undefined) => boolean
 }
 
-/** A thread reads all that its sockets hold in less than this time. */
+/** Requests that are read this soon after a pause have waited in the socket. */
 const BACKLOG_MS = 50
 
 export class Receiver<K, L extends Link> {

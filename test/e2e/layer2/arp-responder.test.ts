@@ -7,12 +7,16 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { formatAddress, type Mac, parseAddress } from '../../../src/core/ip/index.ts'
 import { waitFor } from '../../../src/lab/wait.ts'
 import { REPLY, REQUEST } from '../../../src/protocols/arp/index.ts'
 import { buildSegment, Client, Node, tearDown } from '../../framework/lab/arp-segment.ts'
 import { backlogDrops } from '../../framework/lab/backlog.ts'
 import { whyNoRoot } from '../../framework/skip.ts'
+
+/** Longer than the thread sleeps by itself. */
+const PAUSE_MS = 2000
 
 describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   let client: Client
@@ -44,6 +48,13 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     })
     assert.ok(await a.line(({ fields }) => /sending response/.test(String((fields as { msg?: string })?.msg))))
   })
+
+  async function ignored(reason: string): Promise<number> {
+    const key = `metallb_layer2_requests_ignored_total{interface="eth0",reason="${reason}"}`
+    const from = a.lines.length
+    a.send({ do: 'metrics' })
+    return ((await a.line(line => line.metrics !== undefined, from)).metrics as Record<string, number>)[key] ?? 0
+  }
 
   /** The counters of the address, as soon as they include this many gratuitous packets and responses. */
   async function counted(node: Node, ip: string, gratuitous: number, responses = 0): Promise<Record<string, number>> {
@@ -143,7 +154,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     await a.line(({ blocking }) => blocking === false, from)
   })
 
-  test('10,000 requests that arrive while the process is stopped are all answered afterwards', async () => {
+  test('10,000 requests that arrive in a pause of the process fit its buffer, and get no late answer', async () => {
     await a.update(['10.77.0.240', 'all'])
     await client.resolve('10.77.0.240')
     const { pid } = a.child
@@ -154,8 +165,11 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     client.clear()
     const before = backlogDrops()
     for (let asked = 0; asked < 10_000; asked++) client.sendRequest('10.77.0.240')
+    await sleep(PAUSE_MS)
     a.child.kill('SIGCONT')
-    await waitFor(() => client.answers('10.77.0.240').length + backlogDrops() - before >= 10_000, 'all answers')
+    await waitFor(async () => (await ignored('missed')) + backlogDrops() - before >= 10_000, 'all to be counted')
+    assert.deepEqual(client.answers('10.77.0.240'), [])
+    await client.resolve('10.77.0.240')
   })
 
   test('gratuitous ARP of another host for an announced address is reported once per second with a count', async () => {
@@ -177,12 +191,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   })
 
   test('requests for unknown addresses are counted by interface and reason', async () => {
-    const key = 'metallb_layer2_requests_ignored_total{interface="eth0",reason="announceIP"}'
-    const count = async () => {
-      const from = a.lines.length
-      a.send({ do: 'metrics' })
-      return ((await a.line(line => line.metrics !== undefined, from)).metrics as Record<string, number>)[key] ?? 0
-    }
+    const count = () => ignored('announceIP')
     const before = await count()
     for (let asked = 0; asked < 7; asked++) client.sendRequest('10.77.0.199')
     for (let now = before; now < before + 7; now = await count());

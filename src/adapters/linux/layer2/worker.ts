@@ -35,6 +35,8 @@ const COUNT_MS = 1000
 const COUNT_SLACK_MS = 250
 /** How many frames of one interface are answered before those of the next. */
 const DRAIN = 64
+/** After a pause, the sockets are emptied in one turn, however long that takes. They hold fewer frames than this. */
+const DRAIN_AFTER_PAUSE = 20_000
 const FRAME_BYTES = 256
 const REALTIME_PRIORITY = 10
 /** The scheduler's time slice; an answer takes a tenth of it. */
@@ -123,12 +125,12 @@ class ResponderLoop {
     const sleepMs = Math.min(MAX_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs())))
     descriptors.wait(sleepMs)
     let now = monotonicMs()
-    this.#responder.setTime(now, now - this.#wokeMs - sleepMs)
+    const hasPaused = this.#responder.setTime(now, now - this.#wokeMs - sleepMs)
     this.#wokeMs = now
     // Most wake-ups of an idle speaker are for the task alone.
     const hasInput = descriptors.isAnyReady(taskPlace)
     if (hasInput) {
-      this.#readInput()
+      this.#readInput(hasPaused ? DRAIN_AFTER_PAUSE : DRAIN)
       now = monotonicMs()
     }
     if (hasInput || now >= this.#dueMs) this.#act(now)
@@ -144,10 +146,10 @@ class ResponderLoop {
     this.#dueMs = this.#nextDueMs(now) // a former owner is checked as soon as its heartbeats stop
   }
 
-  #readInput(): void {
+  #readInput(limit: number): void {
     const descriptors = this.#descriptors
     for (let place = 0; place < this.#sockets.length; place++)
-      if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!)
+      if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!, limit)
     if (descriptors.isReady(WAKE)) this.#readMessage()
   }
 
@@ -164,8 +166,8 @@ class ResponderLoop {
     return Math.min(this.#responder.nextMs(now), this.#netlink.readAt, this.#netlink.changesAt)
   }
 
-  #drain({ socket, receive }: OpenSocket<PacketSocket>): void {
-    for (let count = 0; count < DRAIN; count++) {
+  #drain({ socket, receive }: OpenSocket<PacketSocket>, limit: number): void {
+    for (let count = 0; count < limit; count++) {
       const length = socket.receive(this.#frame)
       if (length < 0) return
       receive(this.#frame, length)
