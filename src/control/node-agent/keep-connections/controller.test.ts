@@ -157,7 +157,7 @@ for (const [name, happen] of Object.entries(EVENTS))
     assert.equal(agent.hasSent('request'), true)
   })
 
-test('an idle agent writes removed rules again at once, and nothing after another program's change', async () => {
+test('an idle agent writes removed rules again at once, and nothing after any other change', async () => {
   const { clock, kernel, commits, hasSent } = await idleAgent()
   commits.notify()
   clock.advance(1)
