@@ -3221,7 +3221,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: placeholder.invalid/metallb-ts/controller:0.9.0
+        image: placeholder.invalid/metallb-ts/controller:0.10.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -3768,7 +3768,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: placeholder.invalid/metallb-ts/speaker:0.9.0
+        image: placeholder.invalid/metallb-ts/speaker:0.10.0
         livenessProbe:
           failureThreshold: 3
           httpGet:

@@ -2295,7 +2295,7 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: placeholder.invalid/metallb-ts/controller:0.9.0
+        image: placeholder.invalid/metallb-ts/controller:0.10.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2485,7 +2485,7 @@ spec:
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: placeholder.invalid/metallb-ts/speaker:0.9.0
+        image: placeholder.invalid/metallb-ts/speaker:0.10.0
         livenessProbe:
           failureThreshold: 3
           httpGet:
@@ -2651,7 +2651,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: placeholder.invalid/metallb-ts/speaker:0.9.0
+        image: placeholder.invalid/metallb-ts/speaker:0.10.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2660,7 +2660,7 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: placeholder.invalid/metallb-ts/speaker:0.9.0
+        image: placeholder.invalid/metallb-ts/speaker:0.10.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics

@@ -3807,10 +3807,10 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: CONTROLLER_IMAGE
-          value: placeholder.invalid/metallb-ts/controller:0.9.0
+          value: placeholder.invalid/metallb-ts/controller:0.10.0
         - name: SPEAKER_IMAGE
-          value: placeholder.invalid/metallb-ts/speaker:0.9.0
-        image: placeholder.invalid/metallb-ts/controller:0.9.0
+          value: placeholder.invalid/metallb-ts/speaker:0.10.0
+        image: placeholder.invalid/metallb-ts/controller:0.10.0
         livenessProbe:
           httpGet:
             path: /healthz

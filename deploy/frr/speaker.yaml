@@ -24,7 +24,7 @@ spec:
             - name: frr-conf
               mountPath: /etc/frr
         - name: cp-reloader
-          image: placeholder.invalid/metallb-ts/speaker:0.9.0
+          image: placeholder.invalid/metallb-ts/speaker:0.10.0
           command:
             - /cp-tool
             - /frr-reloader.sh
@@ -33,7 +33,7 @@ spec:
             - name: reloader
               mountPath: /etc/frr_reloader
         - name: cp-metrics
-          image: placeholder.invalid/metallb-ts/speaker:0.9.0
+          image: placeholder.invalid/metallb-ts/speaker:0.10.0
           command:
             - /cp-tool
             - /frr-metrics

@@ -50,7 +50,7 @@ spec:
                     component: controller
       containers:
         - name: controller
-          image: placeholder.invalid/metallb-ts/controller:0.9.0
+          image: placeholder.invalid/metallb-ts/controller:0.10.0
           args:
             - --port=9120
             - --log-level=info

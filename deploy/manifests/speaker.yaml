@@ -49,7 +49,7 @@ spec:
           effect: NoSchedule
       containers:
         - name: speaker
-          image: placeholder.invalid/metallb-ts/speaker:0.9.0
+          image: placeholder.invalid/metallb-ts/speaker:0.10.0
           args:
             - --port=9120
             - --log-level=info

@@ -12,15 +12,15 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 65534 }
       containers:
         - name: operator
-          image: placeholder.invalid/metallb-ts/controller:0.9.0
+          image: placeholder.invalid/metallb-ts/controller:0.10.0
           command: [node, /metallb/dist/metallb.js, operator]
           args: [--port=9120, --log-level=info]
           env:
             - { name: METALLB_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: OPERATOR_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
             # What it installs.
-            - { name: CONTROLLER_IMAGE, value: 'placeholder.invalid/metallb-ts/controller:0.9.0' }
-            - { name: SPEAKER_IMAGE, value: 'placeholder.invalid/metallb-ts/speaker:0.9.0' }
+            - { name: CONTROLLER_IMAGE, value: 'placeholder.invalid/metallb-ts/controller:0.10.0' }
+            - { name: SPEAKER_IMAGE, value: 'placeholder.invalid/metallb-ts/speaker:0.10.0' }
           ports:
             - { name: metricshttps, containerPort: 9120 }
           livenessProbe:

@@ -36,7 +36,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: return-path
-          image: placeholder.invalid/metallb-ts/speaker:0.9.0
+          image: placeholder.invalid/metallb-ts/speaker:0.10.0
           command:
             - /return-path
           args:

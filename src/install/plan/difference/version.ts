@@ -7,7 +7,7 @@ import { hasOurPods, podOf, type Running } from '../../running.ts'
 import type { Setting } from '../../values.ts'
 
 /** The oldest release from which this one upgrades. `npm run generate` writes it into the chart too. */
-export const PREVIOUS_RELEASE = '0.8.0'
+export const PREVIOUS_RELEASE = '0.9.0'
 
 /** The images that run, whoever has made them. */
 export function runningImages({ main }: Running): DeployedImages {

@@ -16,7 +16,7 @@ export interface Release {
 
 /** This release can have the version of the checkout, so tests tell their images apart by the commit. */
 export const LAST_RELEASE: Release = {
-  commit: '3ae035a7',
+  commit: '921f1bc9',
   version: PREVIOUS_RELEASE,
   bundle: 'dist/daemons/metallb.js',
 }
