@@ -18,17 +18,16 @@ const PACKET: Heartbeat = {
   interfaces: ['eth0'],
 }
 
-/** Speakers of 0.8.0 elect with all rules only beside reports that have `:=`, `:@`, `:rec`, and `:api` or `:noapi`. */
 const CASES: [entries: string, report: Partial<NodeReport>][] = [
-  [':=0 :@0 :api :confirmed :rec', {}],
-  [':=0 :@0 :confirmed :noapi :rec', { outdated: true }],
-  [':31000 :=0 :@0 :api :assumed :cordon :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
-  [':!tor :=0 :@0 :api :confirmed :portless :rec', { portless: true, downPeers: ['tor'] }],
-  [':=0 :@0 :api :confirmed :proxy :rec', { runsKubeProxy: true }],
-  [':=0 :@0+1c0000210 :api :confirmed :rec', { addresses: ['192.0.2.16'] }],
-  [':=? :@? :api :confirmed :rec', { subnets: 'unknown', addresses: 'unknown' }],
-  [':=0+1c00002+1c6 :=13364 :@0 :api :confirmed :rec', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
-  [':=0*120010db800 :=1000000+215 :@0 :api :confirmed :rec', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
+  [':=0 :@0 :confirmed', {}],
+  [':=0 :@0 :confirmed :noapi', { outdated: true }],
+  [':31000 :=0 :@0 :assumed :cordon', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
+  [':!tor :=0 :@0 :confirmed :portless', { portless: true, downPeers: ['tor'] }],
+  [':=0 :@0 :confirmed :proxy', { runsKubeProxy: true }],
+  [':=0 :@0+1c0000210 :confirmed', { addresses: ['192.0.2.16'] }],
+  [':confirmed', { subnets: 'unknown', addresses: 'unknown' }],
+  [':=0+1c00002+1c6 :=13364 :@0 :confirmed', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
+  [':=0*120010db800 :=1000000+215 :@0 :confirmed', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
 ]
 for (const [entries, change] of CASES)
   test(`the report ${entries} travels among the interfaces`, () => {
@@ -38,9 +37,9 @@ for (const [entries, change] of CASES)
     assert.deepEqual(decodeHeartbeat(bytes), packet)
   })
 
-test('a report that is not complete yet still has the entries that 0.8.0 looks for', () => {
+test('a report that is not complete yet has no entries for subnets and addresses', () => {
   const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
-  assert.deepEqual(encodeHealth({ interfaces: [], report }), [':=?', ':@?', ':api', ':confirmed', ':rec'])
+  assert.deepEqual(encodeHealth({ interfaces: [], report }), [':confirmed'])
 })
 
 test('subnets of every length arrive', () => {
@@ -59,7 +58,7 @@ test('entries of other releases are neither interfaces nor errors', () => {
   assert.deepEqual(decodeHealth([':later']), { interfaces: [] })
 })
 
-for (const entries of [':=', ':=1+1c00002', ':=0+', ':=0+0', ':=0+1xyz', ':=0+200000000', ':=0+10a :=0+10b'])
+for (const entries of [':=', ':=?', ':=1+1c00002', ':=0+', ':=0+0', ':=0+1xyz', ':=0+200000000', ':=0+10a :=0+10b'])
   test(`the malformed subnets ${entries} are unknown`, () => {
     assert.equal(decodeHealth([':confirmed', ...entries.split(' ')]).report?.subnets, 'unknown')
   })

@@ -2,9 +2,6 @@
  * The wire format of a node's health, in heartbeats and in memberlist's meta: one list of names. The report follows the
  * syntax of interface names, because a heartbeat with any other name is refused. Its entries begin with a colon, which
  * Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores the entries that it does not know.
- *
- * Speakers of 0.8.0 elect with fewer rules beside a report that lacks `:rec`, the subnets, the addresses, or both
- * `:api` and `:noapi`. So every report has them. docs/release.md lists all that is kept for that release.
  */
 
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
@@ -16,14 +13,11 @@ const CORDON = ':cordon'
 const PORTLESS = ':portless'
 const KUBE_PROXY = ':proxy'
 const KEEPS_CONNECTIONS = ':keep'
-const CURRENT = ':api'
 const OUTDATED = ':noapi'
 /** Followed by the tag of a link. */
 const WITHOUT_NDP = ':-'
 /** Followed by the tag of a BGPPeer. */
 const PEER_DOWN = ':!'
-/** The speaker reads the controller's records from a Service's status. */
-const STATUS_RECORDS = ':rec'
 const FAILING_PORT = /^:\d+$/
 const MAX_CACHED = 2048
 
@@ -56,7 +50,7 @@ function isOfReport(entry: string): boolean {
 
 function encodeReport(report: NodeReport): string[] {
   const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets), ...encodeAddresses(report.addresses)]
-  entries.push(STATUS_RECORDS, report.outdated ? OUTDATED : CURRENT)
+  if (report.outdated) entries.push(OUTDATED)
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
   if (report.runsKubeProxy) entries.push(KUBE_PROXY)

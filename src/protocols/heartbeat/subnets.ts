@@ -1,8 +1,8 @@
 /**
  * A node's subnets as entries of its health. A subnet is `+` for IPv4 or `*` for IPv6, and a hexadecimal number: a 1
  * bit, then the bits of the prefix. So 192.0.2.0/24 is `+1c00002`. An entry has at most 15 characters, so the text of
- * all subnets is cut into numbered pieces: `:=0+1c00002+1c6`, `:=13364`. No subnet is `:=0`, and unknown ones `:=?`.
- * A node's addresses are written in the same way, as prefixes of full length, with the mark `:@`.
+ * all subnets is cut into numbered pieces: `:=0+1c00002+1c6`, `:=13364`. No subnet is `:=0`, and unknown ones have no
+ * entry. A node's addresses are written in the same way, as prefixes of full length, with the mark `:@`.
  */
 import type { NodeReport } from '../../core/announcement/index.ts'
 import {
@@ -43,11 +43,10 @@ export function decodeAddresses(entries: readonly string[]): List {
 }
 
 function encodeList(mark: string, list: List, parse: (text: string) => Prefix | undefined): string[] {
-  const unknown = [`${mark}?`]
-  if (list === undefined || list === 'unknown') return unknown
+  if (list === undefined || list === 'unknown') return []
   const prefixes = list.flatMap(text => parse(text) ?? [])
   const pieces = prefixes.map(encodePrefix).join('').match(PIECE) ?? ['']
-  return pieces.length > MAX_PIECES ? unknown : pieces.map((piece, index) => headOf(mark, index) + piece)
+  return pieces.length > MAX_PIECES ? [] : pieces.map((piece, index) => headOf(mark, index) + piece)
 }
 
 /** A list that cannot be read counts as unknown, so that its node is not passed over. */
