@@ -16,15 +16,15 @@ import { until } from '../../framework/until.ts'
 
 const DEPLOY = ['npm', 'run', '--silent', 'deploy', '--']
 
-/** containerd looks up a name with a digest without its tag. Releases up to 0.8.0 have no digest. */
-const IMPORT_NAMES = [IMPORT_IMAGE.replace(/:[^:]+@/, '@'), 'docker.io/library/busybox:1.37']
+/** containerd looks up a name with a digest without its tag. */
+const IMPORT_NAME = IMPORT_IMAGE.replace(/:[^:]+@/, '@')
 
 export const images = (node: Machine, ...args: string[]) => node.must(['ctr', '--namespace=k8s.io', 'images', ...args])
 
 /** A real node pulls busybox, and has ctr in its PATH. */
 export async function prepareNodes(): Promise<void> {
   await onAllMachines(async node => {
-    await images(node, 'tag', '--force', BUSYBOX_IMAGE, ...IMPORT_NAMES)
+    await images(node, 'tag', '--force', BUSYBOX_IMAGE, IMPORT_NAME)
     await node.must(['mount', '--bind', `${CONTAINER_PACKAGES}/usr/bin`, '/usr/local/sbin'])
   })
 }

@@ -1,11 +1,12 @@
 /**
- * What the manual of the last release has installed is upgraded under load, with the steps of the changelog.
+ * What the manual of the last release has installed is upgraded under load.
  * helm-upgrade.test.ts does the same for Helm.
  */
 import assert from 'node:assert/strict'
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { beforeEach, describe, test } from 'node:test'
+import { PLACEHOLDER_REGISTRY } from '../../../src/core/kubernetes/images.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { apply, dir, emptyCluster, kubectl, shell } from '../../framework/kubernetes/cluster.ts'
 import { installedByOperator, metallbResource, runsOnly } from '../../framework/kubernetes/installation.ts'
@@ -16,18 +17,16 @@ import { mustDeploy, prepareNodes } from '../install/deploy-command.ts'
 
 interface Checkout {
   readonly folder: string
-  /** What its files have in place of a registry. */
-  readonly placeholder: string
   readonly tag: string
 }
 
-const LAST: Checkout = { folder: folderOf(LAST_RELEASE), placeholder: 'metallb-ts', tag: LAST_RELEASE.commit }
-const THIS: Checkout = { folder: resolve('.'), placeholder: 'placeholder.invalid/metallb-ts', tag: VERSION }
+const LAST: Checkout = { folder: folderOf(LAST_RELEASE), tag: LAST_RELEASE.commit }
+const THIS: Checkout = { folder: resolve('.'), tag: VERSION }
 
-async function applyKustomization({ folder, placeholder, tag }: Checkout): Promise<void> {
+async function applyKustomization({ folder, tag }: Checkout): Promise<void> {
   const root = join(dir, `kustomization-${tag}`)
   const images = ['controller', 'speaker'].map(name => ({
-    name: `${placeholder}/${name}`,
+    name: `${PLACEHOLDER_REGISTRY}/${name}`,
     newName: `${REGISTRY}/${name}`,
     newTag: tag,
   }))
@@ -38,8 +37,8 @@ async function applyKustomization({ folder, placeholder, tag }: Checkout): Promi
   await kubectl('apply', '-k', root)
 }
 
-async function applyFile(name: string, { folder, placeholder, tag }: Checkout): Promise<void> {
-  const rename = `s|${placeholder}/([a-z]+):[0-9.]+|${REGISTRY}/\\1:${tag}|`
+async function applyFile(name: string, { folder, tag }: Checkout): Promise<void> {
+  const rename = `s|${PLACEHOLDER_REGISTRY}/([a-z]+):[0-9.]+|${REGISTRY}/\\1:${tag}|`
   await shell(`sed -E '${rename}' '${folder}/deploy/all-in-one/metallb-${name}.yaml' | kubectl apply -f -`)
 }
 
@@ -64,9 +63,7 @@ describe(`an upgrade of ${LAST_RELEASE.version} moves no address and fails no re
       await load.isUndisturbedBy(async () => {
         await install(THIS)
         await runsOnly(THIS.tag)
-        await kubectl('delete', 'poddisruptionbudget', 'controller')
       })
-      assert.equal(await kubectl('get', 'poddisruptionbudgets', '--output=name'), '')
     })
 
   test('by npm run deploy', async t => {
@@ -74,7 +71,6 @@ describe(`an upgrade of ${LAST_RELEASE.version} moves no address and fails no re
     await shell(`cd '${cloneOf(LAST_RELEASE)}'; npm run deploy -- --addresses 192.168.10.199 --yes`)
     const load = await Load.start()
     await load.isUndisturbedBy(async () => assert.match(await mustDeploy(t), /restart the Pods of/))
-    assert.equal(await kubectl('get', 'poddisruptionbudgets', '--output=name'), '')
     assert.match(await kubectl('get', 'ipaddresspool/default'), /192.168.10.199/)
   })
 })

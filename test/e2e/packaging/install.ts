@@ -6,6 +6,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { PREVIOUS_RELEASE } from '../../../src/install/plan/difference/version.ts'
 import type { Output } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { HELM } from '../../framework/deploy/helm.ts'
@@ -83,7 +84,7 @@ export async function checkInstall(run: Run, install: readonly string[], registr
   // An earlier run has taken over manifests.
   const former = readFileSync('deploy/all-in-one/metallb-native.yaml', 'utf8').replace(
     /placeholder\.invalid\/metallb-ts\/(\w+):\S+/g,
-    'metallb.invalid/$1:0.8.0-deploy.abc',
+    `metallb.invalid/$1:${PREVIOUS_RELEASE}-deploy.abc`,
   )
   const workloads = parseManifests(former).filter(({ spec }) => spec?.template)
   for (const { metadata } of workloads)

@@ -52,7 +52,7 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
       await umoci('config', image, `--tag=${name}`, ...entrypoint.map(word => `--config.entrypoint=${word}`))
       await addNames(`${layout}:${name}`, [`${REGISTRY}/${daemon}:${release.commit}`])
       // The name in the release's own chart.
-      await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
+      await addNames(`${layout}:${name}`, [`${PLACEHOLDER_REGISTRY}/${daemon}:${release.version}`])
     }
   }
   // containerd cannot start an image that also has a name without a registry.
