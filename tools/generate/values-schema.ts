@@ -60,7 +60,7 @@ const FLAG_TYPES = { string: 'string', int: 'integer', bool: 'boolean' }
 const WIDER_TYPES: Readonly<Record<string, readonly string[]>> = {
   // It takes `60s` and `60`, which YAML reads as a number.
   'gratuitous-arp-interval': ['string', 'integer'],
-  // The installer of 0.8.0 has stored this value, and only null removes a stored value in an upgrade.
+  // Only null removes a stored value in an upgrade, and Helm may then store that null.
   'failure-detection-time': ['string', 'null'],
 }
 

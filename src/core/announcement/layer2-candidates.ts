@@ -116,7 +116,7 @@ function addressesOf(group: Group): Address[] {
   return group.flatMap(({ addresses }) => addresses)
 }
 
-/** While a speaker sends no report, 0.8.0 applies the rules to each Service by itself, and all speakers must agree. */
+/** While a speaker sends no report, the release before applies the rules to each Service alone, and all must agree. */
 function chooseForEach(sets: readonly ReadonlySet<string>[], rules: readonly Rule[]): Choice {
   const choices = sets.map(candidates => choose(candidates, rules))
   const candidates = commonOf(choices.map(choice => choice.candidates))

@@ -307,7 +307,7 @@ export class Layer2Planner {
 
   /**
    * Places every address of the cluster at once, among its most preferred candidates. Addresses with a prefix from a
-   * link are placed by themselves. Speakers of 0.8.0 do so, and all speakers must reach the same placement.
+   * link are placed by themselves. Speakers of the release before do so, and all must reach the same placement.
    */
   #placeAll({ announceable }: GroupElection): Placement {
     const isFromLink = announceable.some(hasLinkPrefix)

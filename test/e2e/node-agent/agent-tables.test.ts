@@ -69,7 +69,7 @@ const INSTALL = {
   },
 }
 
-/** The sets that a process takes over, as 0.8.0 has them. */
+/** The sets that a process takes over, as the last release has them. */
 const EARLIER_TABLES = `
 table ip metallb-keep-connections {
   set lease { type ether_type; elements = { ip }; }
@@ -160,7 +160,7 @@ describe("the node agent's tables", { skip: whyNoRoot() ?? whyNotInstalled('ip',
     assert.equal(sh('nft list tables'), wanted)
   })
 
-  test('holders and routers are taken over from 0.8.0', () => {
+  test('holders and routers are taken over from the last release', () => {
     sh('nft -f -', EARLIER_TABLES)
     const passing = new LinuxPassing(7948)
     passing.install({ addresses: ADDRESSES, links: [index], resetsUnknown: true, routes: passing.leasedRoutes()! })

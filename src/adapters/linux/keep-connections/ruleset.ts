@@ -222,7 +222,7 @@ function passingChains(family: Family, { port, resetsUnknown, logsEvents }: Chai
   ]
   // An ACK is outside the window if the client has reused the ports of a closed connection for one through another
   // node. But it may also be a stray packet of a living connection, so no node may answer it with a reset. It travels
-  // without its ACK flag, because that is the form in which the agents of 0.8.0 send and expect it.
+  // without its ACK flag, and the node that receives it restores the flag.
   const markOutOfWindow = [nft.setTtl(family, OUT_OF_WINDOW_TTL), flipAck]
   const outOfWindow = [
     notePassing,

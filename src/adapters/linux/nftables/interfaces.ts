@@ -16,7 +16,7 @@ export interface InterfaceElement {
 
 const NAME_BYTES = TYPES.interface.length
 
-/** The name of a set that the next process takes over. That may be an agent of 0.8.0, which expects this suffix. */
+/** The name of a set that the next process takes over. It may be of another release, so the name is fixed. */
 export const byName = (set: string): string => `${set}_by_name`
 
 /** `iifname NAME` */

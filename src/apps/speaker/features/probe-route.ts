@@ -116,10 +116,7 @@ function json(value: object) {
   return { status: 200, body: `${JSON.stringify(value)}\n`, type: 'application/json' }
 }
 
-/**
- * `capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service. Never
- * answers 400, which metallbctl of 0.8.0 takes for a speaker that cannot capture.
- */
+/** `capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service. */
 function capture(query: URLSearchParams, captures: Captures, sources: ProbeSources) {
   const key = query.get('capture') ?? ''
   const id = `${key} ${query.get('id')}`

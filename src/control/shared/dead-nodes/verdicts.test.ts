@@ -56,7 +56,7 @@ test('an invalid annotation reports nothing', () => {
   assert.deepEqual(read('{"b":7,"_requests":null}'), [['b', { timeMs: 7, request: '' }]])
 })
 
-test('a controller of 0.8.0, which reads only the entries that are numbers, finds each node with its time', () => {
+test('a report has the time of each node as a number, without which controllers skip the node', () => {
   const entries = Object.entries(JSON.parse(formatReport(new Map([['b', { timeMs: 7, request: 'r' }]]))!))
   assert.deepEqual(
     entries.filter(([, value]) => typeof value === 'number'),

@@ -106,7 +106,7 @@ test("a speaker's meta survives encoding and decoding, and unknown meta means a 
     assert.deepEqual(readMeta(bytes(meta)), nothing)
 })
 
-test('the meta has the words that speakers of 0.8.0 read', () => {
+test('the meta has the words that speakers of every release read', () => {
   const meta = { fast: true, heartbeats: true, joining: true, held: true, stable: true, interfaces: ['eth0'], macs: [] }
   const text = new TextDecoder().decode(writeMeta(meta))
   assert.equal(text, 'metallb.io/speaker;fast,heartbeats,joining,held,settled;eth0')
