@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, rmSync } from 'node:fs'
 import { parseEnv } from 'node:util'
 import { buildInfo } from '../bundle/build-info.ts'
+import { CODE } from '../test/record.ts'
 import { readImages } from './dockerfile.ts'
 import { type Architecture, DEBIAN_STATUS, OS_RELEASE, type Progress, writeLayers } from './layers.ts'
 import { ImageLayout, type Layer } from './layout.ts'
@@ -57,7 +58,7 @@ export async function buildBundles(env: Readonly<Record<string, string>> = {}): 
 export function revision(): { commit: string; seconds: number } {
   const { commit } = buildInfo('.')
   return {
-    commit: git('status', '--porcelain', '--untracked-files=no') === '' ? commit : `${commit}-dirty`,
+    commit: git('status', '--porcelain', '--untracked-files=no', '--', CODE) === '' ? commit : `${commit}-dirty`,
     seconds: Number(process.env.SOURCE_DATE_EPOCH || git('log', '-1', '--format=%ct')),
   }
 }

@@ -1,5 +1,5 @@
 // Fails while npm has a newer Node.js of the images' major version, whose security fixes they would lack.
-// It runs weekly, and neither CI nor a release waits for it, because its result changes without a commit.
+// It is no part of the tests, because its result changes without a commit.
 import { spawnSync } from 'node:child_process'
 import { NODE_VERSION, nodePackage } from '../image/node.ts'
 

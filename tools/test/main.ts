@@ -1,8 +1,8 @@
 /** Runs the files that the arguments of `npm test` name, or runs or lists parts of the table in parts.ts. */
 import { spawnSync } from 'node:child_process'
 import { globSync } from 'node:fs'
-import { isNamed, PARTS, type Part, partsOf, TIERS } from './parts.ts'
-import { Results } from './results.ts'
+import { isAmong, PARTS, type Part, partsOf, TIERS } from './parts.ts'
+import { completeRecord, missingOf } from './release.ts'
 import { runParts } from './run-parts.ts'
 import { commandOf, RUNNERS, type Runner } from './runners.ts'
 import { filesOf, NODE_OPTIONS, NODE_USAGE, readArguments, refuse } from './selection.ts'
@@ -12,22 +12,12 @@ import { listOf, summaryOf } from './summary.ts'
 const USAGE = `usage: npm test -- [OPTION …] [PART or GROUP …]
   --tier TIER   without a name, the parts of ${TIERS.join(', ')} (default: commit)
   --list        lists all parts, or the chosen ones, and runs none; --json prints only their names
-  --summary     shows their latest results
-  --resume      leaves out those that have passed
-  --quiet       writes their output to build/tests/PART.log
+  --release     runs those whose pass the record lacks, or the named ones, and enters their results
 usage: npm test -- [OPTION …] FILE or FOLDER …
 ${NODE_USAGE}`
 
 const FLAG = { type: 'boolean', default: false } as const
-const PART_OPTIONS = {
-  tier: { type: 'string' },
-  list: FLAG,
-  json: FLAG,
-  summary: FLAG,
-  resume: FLAG,
-  quiet: FLAG,
-  'without-quick': FLAG,
-} as const
+const PART_OPTIONS = { tier: { type: 'string' }, list: FLAG, json: FLAG, release: FLAG } as const
 
 const args = process.argv.slice(2)
 if (args[0] === '--runner') callRunner(RUNNERS[args[1] as keyof typeof RUNNERS], args.slice(2))
@@ -42,7 +32,7 @@ function callRunner(runner: Runner, args: readonly string[]): void {
 /** Refuses a name that is neither a part nor a path, and a mixture of both kinds. */
 function namesFiles(): boolean {
   const { positionals: names, tokens } = readArguments({ ...PART_OPTIONS, ...NODE_OPTIONS }, USAGE)
-  const isPart = (name: string) => PARTS.some(part => isNamed(part, name))
+  const isPart = (name: string) => PARTS.some(part => isAmong(part.name, [name]))
   const paths = names.filter(name => !isPart(name))
   const unknown = paths.find(path => globSync(path).length === 0)
   if (unknown !== undefined) refuse(`there is no part, file or folder '${unknown}': npm test -- --list shows the parts`)
@@ -71,24 +61,17 @@ function runFiles(): void {
 
 async function runTable(): Promise<void> {
   const { values, positionals: names } = readArguments(PART_OPTIONS, USAGE)
-  const tier = values.tier ?? (values.list ? 'weekly' : 'commit')
-  const chosen = names.length > 0 ? partsNamed(names) : partsOfTier(tier)
-  const parts = chosen.filter(({ name }) => !(values['without-quick'] && name === 'quick'))
-  const results = new Results('build/tests', { keepsLogs: values.quiet })
+  const ofTier = partsOfTier(values.tier ?? (values.list || values.release ? 'release' : 'commit'))
+  const due = values.release ? missingOf(ofTier) : ofTier
+  const parts = names.length > 0 ? PARTS.filter(part => isAmong(part.name, names)) : due
   if (values.json) console.log(JSON.stringify(parts.map(({ name }) => name)))
   else if (values.list) console.log(listOf(parts))
-  else if (values.summary) console.log(summaryOf(parts, results))
+  else if (values.release) process.exitCode = (await completeRecord(PARTS, parts)) ? 0 : 1
   else {
-    const described = spawnSync('git', ['describe', '--always', '--dirty'], { encoding: 'utf8' })
-    const commit = described.stdout?.trim() || 'no commit'
-    const havePassed = await runParts({ parts, results, resume: values.resume, commit, print: console.log })
-    if (parts.length > 1 || values.quiet) console.log(`\n${summaryOf(parts, results)}`)
-    process.exitCode = havePassed ? 0 : 1
+    const results = await Array.fromAsync(runParts(parts, false))
+    if (parts.length > 1) console.log(`\n${summaryOf(results)}`)
+    process.exitCode = results.every(({ hasPassed }) => hasPassed) ? 0 : 1
   }
-}
-
-function partsNamed(names: readonly string[]): Part[] {
-  return PARTS.filter(part => names.some(name => isNamed(part, name)))
 }
 
 function partsOfTier(name: string): Part[] {

@@ -8,6 +8,10 @@ export interface Skipped {
   readonly reason: string
 }
 
+/** These words mark the reasons to skip a test that no set-up can remove. */
+export const KERNEL_LACKS = 'kernel lacks'
+export const CLONE_LACKS = 'clone lacks'
+
 export interface TestReport {
   readonly passed: number
   /** For each failed test, its name and the start of its reason. */

@@ -8,7 +8,7 @@ import { finished } from 'node:stream/promises'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { groupTests } from './groups.ts'
-import { appendReport, countsOf, notTested, type Skipped } from './report.ts'
+import { appendReport, CLONE_LACKS, countsOf, KERNEL_LACKS, notTested, type Skipped } from './report.ts'
 import { filesOf, NODE_OPTIONS, NODE_USAGE, readArguments } from './selection.ts'
 import { SUITES } from './suites.ts'
 
@@ -38,7 +38,7 @@ const OUTPUT_CHARACTERS = 4000
 const REASON_CHARACTERS = 1000
 
 /** A feature of the kernel, or data that is no part of every clone. */
-const NOT_INSTALLABLE = /(kernel|clone) lacks/
+const NOT_INSTALLABLE = new RegExp(`${KERNEL_LACKS}|${CLONE_LACKS}`)
 
 const { values: options, positionals } = readArguments(NODE_OPTIONS, NODE_USAGE)
 const [name = 'unit', ...paths] = positionals

@@ -10,7 +10,6 @@ export interface Runner {
 
 export const RUNNERS = {
   static: { program: 'bash tools/dev.sh static' },
-  'newest-node': { program: 'node tools/release/newest-node.ts' },
   demo: { needs: 'lab', program: 'bash tools/demo.sh' },
   unit: { program: 'node tools/test/run-tests.ts unit' },
   quick: { needs: 'quick', program: 'node tools/test/run-tests.ts quick' },

@@ -38,7 +38,7 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   quick,
   /** What `npm run test:all` adds, beside the real cluster. */
   long: [...e2e, ...unit].filter(file => !quick.includes(file) && !extended.includes(file)),
-  /** `npm test -- extended`, which runs weekly. */
+  /** `npm test -- extended`, for which CI has no time. */
   extended,
   /** `npm run test:slow`. CI has no time for them. */
   slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),

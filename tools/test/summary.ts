@@ -1,41 +1,42 @@
 /** Parts and their results as tables for the terminal. */
 import type { Part } from './parts.ts'
+import { readRecord, whyMissing } from './record.ts'
 import { countsOf, notTested, sumOf } from './report.ts'
-import type { Results } from './results.ts'
-
-export const minutesOf = (seconds: number): string => `${(seconds / 60).toFixed(1)} min`
+import type { Result } from './run-parts.ts'
 
 export function listOf(parts: readonly Part[]): string {
-  const rows = parts.map(({ name, tier, needs = '-', minutes }) => [
-    name,
-    tier,
-    needs,
-    String(minutes ?? 'not measured'),
-  ])
-  return aligned([['PART', 'TIER', 'NEEDS', 'MINUTES'], ...rows]).join('\n')
+  const passes = readRecord()
+  const rows = parts.map(part => {
+    const pass = passes[part.name]
+    const state = whyMissing(part, pass) ?? `passed at ${pass!.commit}`
+    return [part.name, part.tier, part.needs ?? '-', String(pass?.minutes ?? '-'), state]
+  })
+  const known = parts.flatMap(({ name }) => passes[name] ?? [])
+  return [
+    ...aligned([['PART', 'TIER', 'NEEDS', 'MINUTES', 'RECORD'], ...rows]),
+    `The record has the time of ${known.length} of ${parts.length} parts: ${timeOf(known)} in all.`,
+  ].join('\n')
 }
 
-export function summaryOf(parts: readonly Part[], results: Results): string {
-  const finished = parts.flatMap(part => results.of(part) ?? [])
-  const passed = finished.filter(({ hasPassed }) => hasPassed).length
-  const seconds = finished.reduce((sum, result) => sum + result.seconds, 0)
-  const tests = sumOf(finished.map(result => result.tests))
-  const advice = passed < parts.length ? ' With --resume, only the others run.' : ''
+export function summaryOf(results: readonly Result[]): string {
+  const passed = results.filter(({ hasPassed }) => hasPassed).length
+  const tests = sumOf(results.map(result => result.tests))
   return [
-    ...aligned(parts.map(part => [part.name, ...cellsOf(part, results)])),
+    ...aligned(results.map(cellsOf)),
     ...notTested(tests.skipped),
     // A CI system may keep only the end of a long log.
     ...tests.failed.map(failure => `Failed: ${failure}`),
-    `${passed} of ${parts.length} parts have passed, in ${minutesOf(seconds)}.${advice}`,
+    `${passed} of ${results.length} parts have passed, in ${timeOf(results)}.`,
     `Tests: ${countsOf(tests)}`,
   ].join('\n')
 }
 
-function cellsOf(part: Part, results: Results): string[] {
-  const result = results.of(part)
-  if (result === undefined) return ['not run']
-  const { hasPassed, commit, seconds, log = '' } = result
-  return [hasPassed ? 'passed' : 'FAILED', commit, minutesOf(seconds), hasPassed ? '' : log]
+function cellsOf({ part, hasPassed, minutes, log = '' }: Result): string[] {
+  return [part.name, hasPassed ? 'passed' : 'FAILED', `${minutes} min`, hasPassed ? '' : log]
+}
+
+function timeOf(runs: readonly { minutes: number }[]): string {
+  return `${runs.reduce((sum, { minutes }) => sum + minutes, 0).toFixed(1)} min`
 }
 
 function aligned(rows: readonly (readonly string[])[]): string[] {

@@ -32,7 +32,7 @@ const RUNNER = ['tools/test/run-tests.ts', 'unit', FILE]
 const REFUSED: [args: string[], reason: RegExp][] = [
   [['src/core/ip/range.test.ts', 'src/core/ip/rnge.test.ts'], /no part, file or folder 'src\/core\/ip\/rnge.test.ts'/],
   [['src/core/ip', '--wach'], /Unknown option '--wach'/],
-  [['src/core/ip', '--resume'], /--resume is only for parts/],
+  [['src/core/ip', '--release'], /--release is only for parts/],
   [['--list', '--watch'], /--watch is only for files and folders/],
   [['static', 'src/core/ip'], /the part 'static' cannot run together with 'src\/core\/ip'/],
   [['src/core/ip/range.ts'], /is not a test file/],
