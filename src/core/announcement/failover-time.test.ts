@@ -26,12 +26,17 @@ for (const [what, services, keeping, code] of [
 const PLAIN = aClusterState()
 const [FIRST, SECOND, LAST] = explainLayer2(PLAIN.service, PLAIN).order as [string, string, string]
 
-/** The decisions while one node is silent. The others keep connections. */
-function whileSilent(silent: string, last: Partial<SilentNode>, others: Service[] = []) {
+/** All nodes but `notKeeping` keep connections. */
+function reportsOf(nodes: readonly string[], notKeeping?: string) {
+  return new Map(nodes.map(node => [node, node === notKeeping ? aReport() : KEEPING]))
+}
+
+/** The decisions while one node is silent. */
+function whileSilent(silent: string, last: Partial<SilentNode>, others: Service[] = [], notKeeping?: string) {
   const members = NODES.filter(node => node !== silent)
   const state = {
     ...aClusterState({ members, others }),
-    reports: new Map(members.map(node => [node, KEEPING])),
+    reports: reportsOf(members, notKeeping),
     silentNodes: new Map([[silent, { report: aReport(), interfaces: undefined, wasHeld: false, ...last }]]),
   }
   const planner = new Layer2Planner(state)
@@ -47,6 +52,24 @@ test('the winner says for which node it waits and why, and prepares the takeover
       `no node agent keeps connections on node ${FIRST}`,
   )
 })
+
+test('an address waits if its successor keeps no connections, and not for the sake of a third node', () => {
+  const { announces, reasons, standbyFor } = whileSilent(FIRST, { report: KEEPING }, [], SECOND)(SECOND)
+  assert.deepEqual([announces, standbyFor], [false, { owner: FIRST, waitsOutPause: true }])
+  assert.match(reasons()[0].message, new RegExp(`no node agent keeps connections on node ${SECOND}$`))
+  assert.ok(whileSilent(FIRST, { report: KEEPING }, [], LAST)(SECOND).announces)
+})
+
+for (const [role, notKeeping, waitsOutPause] of [
+  ['the owner', FIRST, true],
+  ['the successor', SECOND, true],
+  ['a third node', LAST, false],
+] as const)
+  test(`a prepared takeover ${waitsOutPause ? 'waits' : 'does not wait'} if ${role} keeps no connections`, () => {
+    const state = { ...PLAIN, reports: reportsOf(NODES, notKeeping) }
+    const { standbyFor } = new Layer2Planner(state).decide(admit(state.service, state.config) as Admitted, SECOND)
+    assert.deepEqual(standbyFor, { owner: FIRST, waitsOutPause })
+  })
 
 test('no other node takes the waiting address for an unanswered one', () => {
   assert.equal(whileSilent(FIRST, {})(LAST).losesElection, false)
