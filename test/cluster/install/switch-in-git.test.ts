@@ -22,6 +22,7 @@ import { dir, kubectl, mustRunMetallbctl, plan, shell } from '../../framework/ku
 import { startRouter } from '../../framework/kubernetes/installation.ts'
 import { LOGIN, startRegistry, type TestRegistry } from '../../framework/registry.ts'
 import type { Frr } from '../../framework/routers/frr.ts'
+import { FIRST_FREE_PORT } from '../../framework/traffic/new-connections.ts'
 import { until } from '../../framework/until.ts'
 import { needsUpstream, withOurImages } from '../../framework/upstream-files.ts'
 import { poolYaml } from '../../framework/workloads/index.ts'
@@ -36,7 +37,7 @@ import { type Installation, MANAGED, nameOf } from './deploy-switch/table.ts'
 import { serve, servesNewService, underTraffic } from './deploy-switch/traffic.ts'
 import { LOG_LEVEL, Upstream } from './deploy-switch/upstream.ts'
 
-const PORT = 5000
+const PORT = FIRST_FREE_PORT
 const HOST = `127.0.0.1:${PORT}`
 const REGISTRY = `${HOST}/metallb-ts`
 const ARGS = ['--switch', '--registry', REGISTRY, '--plain-http', '--pull-secret', '--yes']
@@ -93,7 +94,7 @@ async function commitAndRevert(t: TestContext, upstream: Upstream, commit: Commi
   t.diagnostic(commit.output)
   const before = await upstream.installed()
   const andRollOut = (change: () => Promise<unknown>) => () => change().then(() => upstream.rolledOut())
-  await underTraffic(t, 'to high availability', andRollOut(commit.apply), { maxLostInLayer2Ms: 0 })
+  await underTraffic(t, 'to high availability', andRollOut(commit.apply), { losesOnlyAtMoves: true })
   await runsOurs(upstream, REGISTRY)
   await shell(commandsAfter('To check it', commit.output))
   // Fast endpoint removal would need a third node.

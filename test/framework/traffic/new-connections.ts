@@ -57,6 +57,7 @@ const nextPort = () => PORTS.first + (portsUsed++ % PORTS.count)
 interface Failure {
   readonly address: string
   readonly sentAt: number
+  readonly endedAt: number
   readonly outcome: Outcome
 }
 
@@ -80,7 +81,7 @@ export class NewConnections {
     this.#pending.add(attempt)
     const outcome = await request(address, { timeoutMs, localPort: nextPort() })
     this.#pending.delete(attempt)
-    if (outcome !== 'answered') this.unanswered.push({ ...attempt, outcome })
+    if (outcome !== 'answered') this.unanswered.push({ ...attempt, endedAt: Date.now(), outcome })
   }
 
   /** All connections that were opened before this time have ended. */

@@ -29,8 +29,7 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     output = await mustDeploy(t, '--switch', ...args)
     await upstream.rolledOut()
   }
-  const limits = upstream.row.source === 'chart' ? { maxLostInLayer2Ms: 0 } : {}
-  await underTraffic(t, 'to ours', switchOver, limits)
+  await underTraffic(t, 'to ours', switchOver, { losesOnlyAtMoves: upstream.row.source === 'chart' })
   assert.doesNotMatch(output, /loses these|gets back/)
   if (nameOf(upstream.row) === nameOf(SHOWN_SWITCH!)) assertPageShows(GUIDE, 'npm run deploy -- --switch', output)
   await runsOurs(upstream)

@@ -17,6 +17,7 @@ import {
   webServers,
 } from '../../../framework/workloads/index.ts'
 import { keepsRoute } from '../../shared/route-watch.ts'
+import { ArpHistory } from './arp-history.ts'
 import type { Upstream } from './upstream.ts'
 
 const ROUTED = '203.0.113.1'
@@ -50,12 +51,15 @@ export async function serve(upstream: Upstream): Promise<void> {
 /** kubectl's arguments for the Services that must keep their addresses. */
 const KEPT = ['services', '--namespace=default', '--field-selector=spec.type=LoadBalancer', `--selector=!${MAY_LOSE}`]
 
-/** Makes the change. Fails if it changes an address, takes the route of both nodes at once, or fails the client. */
+/**
+ * Makes the change. Fails if it changes an address, takes the route of both nodes at once, or fails the client.
+ * With `losesOnlyAtMoves`, a layer 2 connection may fail only if it is open while its address moves.
+ */
 export async function underTraffic(
   t: TestContext,
   what: string,
   change: () => Promise<unknown>,
-  { mayLoseRoute = false, maxLostInLayer2Ms = MAX_LOST_MS } = {},
+  { mayLoseRoute = false, losesOnlyAtMoves = false } = {},
 ): Promise<void> {
   const names = (await kubectl('get', ...KEPT, '--output=jsonpath={.items[*].metadata.name}')).split(' ')
   const before = (await Promise.all(names.map(addressesOf))).flat()
@@ -64,8 +68,9 @@ export async function underTraffic(
   const format = '--output=jsonpath={.metadata.name} {.status.loadBalancer.ingress[*].ip}{"\\n"}'
   const watch = spawn('kubectl', ['get', ...KEPT, '--watch', format])
   const history = text(watch.stdout)
+  const arp = new ArpHistory()
   const traffic = new NewConnections(before, RESPONSE_TIMEOUT_MS)
-  const lost = () => before.map(address => traffic.failures(address, start, Infinity))
+  const lost = () => before.map(ip => traffic.unanswered.filter(({ address }) => address === ip))
   try {
     if (mayLoseRoute) await change()
     await keepsRoute(ROUTED, mayLoseRoute ? async () => {} : change)
@@ -74,6 +79,7 @@ export async function underTraffic(
     await until(() => traffic.knownUntil > end, 'the last connections to end')
   } finally {
     traffic.stop()
+    arp.stop()
     watch.kill()
     const counts = lost().map(({ length }, index) => `${names[index]} ${length}`)
     const seconds = Math.round((Date.now() - start) / 1000)
@@ -81,11 +87,15 @@ export async function underTraffic(
   }
   const seen = (await history).trim().split('\n')
   assert.deepEqual(new Set(seen), new Set(names.map((name, index) => `${name} ${before[index]}`)))
-  for (const [index, times] of lost().entries()) {
-    const message = `connections to ${names[index]} failed ${times} ms after ${new Date(start).toISOString()}`
-    const maxLostByBgpMs = mayLoseRoute ? MAX_WITHOUT_ROUTE_MS : MAX_LOST_MS
-    const limit = before[index] === ROUTED ? maxLostByBgpMs : maxLostInLayer2Ms
-    assert.ok(times.length * CONNECT_INTERVAL_MS <= limit, message)
+  for (const [index, failures] of lost().entries()) {
+    const details = failures.map(({ outcome, sentAt }) => `${outcome} at ${new Date(sentAt).toISOString()}`)
+    const message = `connections to ${names[index]}: ${details.join(', ')}`
+    const isRouted = before[index] === ROUTED
+    const limit = isRouted && mayLoseRoute ? MAX_WITHOUT_ROUTE_MS : MAX_LOST_MS
+    assert.ok(failures.length * CONNECT_INTERVAL_MS <= limit, message)
+    if (isRouted || !losesOnlyAtMoves) continue
+    for (const { address, outcome, sentAt, endedAt } of failures)
+      assert.ok(outcome === 'broken' && arp.hasMoved(address, sentAt, endedAt), message)
   }
 }
 
