@@ -1,7 +1,7 @@
 /** High availability on a node with another kernel or processor. node1 is that node, and the Pods are on the others. */
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { ip, type Lab, startLab, waitFor } from '../../../src/lab/index.ts'
+import { ip, type Lab, startLab } from '../../../src/lab/index.ts'
 import { sh } from '../../framework/lab/commands.ts'
 import { noneBreaks, OpenConnections } from '../../framework/traffic/connections/index.ts'
 import { urlOf } from '../../framework/traffic/url.ts'
@@ -16,7 +16,6 @@ const IPV6 = 'fd00:192:168:10::200'
 const ADDRESSES = [IPV4, IPV6]
 const FAMILIES = ['ip', 'ip6'] as const
 const AVOID_DEAD_NODES = '--avoid-dead-nodes-port=7949'
-const PAGE_MS = 45_000
 
 const OBJECTS = [
   poolYaml('lan', [`${IPV4}/32`, `${IPV6}/128`]),
@@ -98,16 +97,19 @@ async function playKubeProxy(lab: Lab, guest: GuestNode): Promise<void> {
 
 async function moveTo(lab: Lab, guest: GuestNode, node: 'node1' | 'node2'): Promise<void> {
   const selector = `nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: ${node} } }]`
+  await ip(lab.client.netns, ['neigh flush dev eth0 nud permanent'])
   await lab.apply(resourceYaml('L2Advertisement', 'lan', selector))
-  // The emulated speaker lags by seconds, during which two nodes answer. Only the logs tell when that has ended.
   const hasMoved = async () =>
     isAnnouncing(await guest.speakerEvents()) === (node === 'node1') &&
     isAnnouncing(lab.logs('speaker-node2')) === (node === 'node2')
   await until(hasMoved, `only ${node} to announce`)
   for (const address of ADDRESSES)
     await until(async () => (await lab.owner(address)) === node, `${node} to answer for ${address}`)
-  // A client that still sent to the former node would keep its connections without any help.
-  await ip(lab.client.netns, ['neigh flush all'])
+  // The former node answers until it has heard the new one, and the emulated one lags by seconds. In IPv6 a late answer
+  // overrides an earlier one. So the client is held on the new node until the next move: otherwise it could open its
+  // connections through the former node, or keep them there without any help.
+  const hold = (address: string) => `neigh replace ${address} lladdr ${lab.node(node).mac} dev eth0 nud permanent`
+  await ip(lab.client.netns, ADDRESSES.map(hold))
 }
 
 function isAnnouncing(log: string): boolean {
@@ -132,6 +134,6 @@ async function knowsOwner(node: string, firstHops: (family: 'ip' | 'ip6') => Pro
 async function pagesComeFrom(lab: Lab, node: string): Promise<void> {
   for (const url of ADDRESSES.map(urlOf)) {
     const page = async () => (await lab.client.exec(['curl', '-gm2', '--noproxy', '*', url])).stdout
-    await waitFor(async () => (await page()).includes(node), `a page of ${url} from ${node}`, PAGE_MS)
+    await until(async () => (await page()).includes(node), `a page of ${url} from ${node}`)
   }
 }
