@@ -16,10 +16,13 @@ const USAGE = `usage: npm run simulate -- --seed N [--timeline]               on
        npm run simulate -- --pairs                             each lasting fault with each short one
        npm run simulate -- --pair NAME [--timeline]            one of those`
 
+type Run = Result & { readonly seed: number; readonly ms: number }
+
 const values = readArguments()
 const first = Number(values.seed ?? randomInt(1e9))
 if (values.pairs) await runPairs()
-else if (values.minutes !== undefined || values.runs !== undefined) await runMany()
+else if (values.ci || values.release) await runMany(FIXED_SEEDS[values.ci ? 'ci' : 'release'])
+else if (values.minutes !== undefined || values.runs !== undefined) await runMany(consecutiveSeeds())
 else {
   const scenario = values.pair === undefined ? scenarioOf(first) : PAIRS.get(values.pair)!
   await (values.timeline ? printTimeline(scenario) : runOne(scenario))
@@ -45,10 +48,6 @@ function readArguments() {
       throw new Error('--ci, --release and --pairs take no other flag')
     if (values.pair !== undefined && !PAIRS.has(values.pair))
       throw new Error('--pair must be a name from pairs.ts, such as cannot-send/pause/3/defaults')
-    if (values.ci || values.release) {
-      const { first, count } = FIXED_SEEDS[values.ci ? 'ci' : 'release']
-      return { ...values, seed: String(first), runs: String(count) }
-    }
     if (!/^\d{1,10}$/.test(values.seed ?? '0')) throw new Error('--seed must be a number of up to ten digits')
     for (const name of ['minutes', 'runs'] as const)
       if (!(Number(values[name] ?? 1) > 0)) throw new Error(`--${name} must be a number above 0`)
@@ -93,15 +92,19 @@ async function runPairs(): Promise<void> {
   if (failed[0] !== undefined) await runOne(failed[0])
 }
 
-async function runMany(): Promise<void> {
+function* consecutiveSeeds(): Iterable<number> {
   const endMs = performance.now() + 60_000 * Number(values.minutes ?? Infinity)
-  const runs: (Result & { ms: number })[] = []
-  process.on('uncaughtExceptionMonitor', () => console.error(`✖ seed ${first + runs.length} threw an error`))
-  while (runs.length < Number(values.runs ?? Infinity) && performance.now() < endMs) {
-    const seed = first + runs.length
+  for (let i = 0; i < Number(values.runs ?? Infinity) && performance.now() < endMs; i++) yield first + i
+}
+
+async function runMany(seeds: Iterable<number>): Promise<void> {
+  const runs: Run[] = []
+  let seed = first
+  process.on('uncaughtExceptionMonitor', () => console.error(`✖ seed ${seed} threw an error`))
+  for (seed of seeds) {
     const history = await simulate(scenarioOf(seed))
     const result = check(history)
-    runs.push({ ...result, ms: history.events.at(-1)!.at })
+    runs.push({ ...result, seed, ms: history.events.at(-1)!.at })
     const [violation] = result.violations
     if (violation !== undefined) console.log(`✖ seed ${seed}: ${violation.guarantee}: ${violation.problem}`)
   }
@@ -110,11 +113,11 @@ async function runMany(): Promise<void> {
     console.log(`✖ only ${runs.length} of ${values.runs} seeds ran within ${values.minutes} minutes`)
     process.exitCode = 1
   }
-  const failed = runs.findIndex(({ violations }) => violations.length > 0)
-  if (failed >= 0) await runOne(scenarioOf(first + failed))
+  const failed = runs.find(({ violations }) => violations.length > 0)
+  if (failed !== undefined) await runOne(scenarioOf(failed.seed))
 }
 
-function printSummary(runs: readonly (Result & { ms: number })[]): void {
+function printSummary(runs: readonly Run[]): void {
   const totalMs = runs.reduce((sum, { ms }) => sum + ms, 0)
   for (const [i, { guarantee }] of runs[0]!.coverage.entries()) {
     const appliedMs = runs.reduce((sum, { coverage, ms }) => sum + coverage[i]!.share * ms, 0)
@@ -124,13 +127,13 @@ function printSummary(runs: readonly (Result & { ms: number })[]): void {
   console.log(
     `short bounds applied to ${bounds.filter(ms => ms < boundMs('served')).length} of ${bounds.length} outages`,
   )
-  const seedsWith = (options: string) => runs.filter((_, i) => optionsOf(first + i) === options).length
+  const seedsWith = (options: string) => runs.filter(({ seed }) => optionsOf(seed) === options).length
   console.log(
     `${seedsWith('defaults')} seeds had the defaults, ${seedsWith('high availability')} the set for high availability`,
   )
   const { user, system } = process.cpuUsage()
   const speed = Math.round((1000 * totalMs) / (user + system))
   const failed = runs.filter(({ violations }) => violations.length > 0).length
-  console.log(`${runs.length} seeds from ${first}, ${failed} failed`)
+  console.log(`${runs.length} seeds from ${runs[0]!.seed}, ${failed} failed`)
   console.log(`${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`)
 }

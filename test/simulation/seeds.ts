@@ -20,10 +20,13 @@ const TURNS = [
 /** In so many seeds, each incident happens once with the defaults, and once with high availability. */
 const SEEDS_PER_PASS = TURNS.length * INCIDENTS.length
 
-export const FIXED_SEEDS = {
-  ci: { first: 1, count: SEEDS_PER_PASS },
-  release: { first: SEEDS_PER_PASS + 1, count: 10 * SEEDS_PER_PASS },
-}
+/** Each of these once found a fault. When a search with fresh seeds finds another, add its seed. */
+const FOUND_FAULTS = [514, 622, 1546, 261_922_249, 400_844_111, 400_844_514, 969_540_204, 969_540_212]
+
+const pass = (index: number) => Array.from({ length: SEEDS_PER_PASS }, (_, i) => index * SEEDS_PER_PASS + i + 1)
+
+/** Incidents are long in the first pass, and short in the second. */
+export const FIXED_SEEDS = { ci: pass(0), release: [...pass(1), ...FOUND_FAULTS] }
 
 const turnOf = (seed: number) => TURNS.at((seed - 1) % TURNS.length)!
 const roundOf = (seed: number) => Math.floor(Math.max(0, seed - 1) / TURNS.length)

@@ -23,8 +23,7 @@ const { simulate } = await import('../simulate.ts')
 parentPort!.postMessage(await search())
 
 async function search(): Promise<Finding | undefined> {
-  const { first, count } = FIXED_SEEDS.ci
-  const scenarios = [...Array.from({ length: count }, (_, i) => scenarioOf(first + i)), ...PAIRS.values()]
+  const scenarios = [...FIXED_SEEDS.ci.map(scenarioOf), ...PAIRS.values()]
     .filter(({ schedule }) => schedule.some(({ kind }) => fault.during.includes(kind)))
     .filter(({ setup }) => fault.option === undefined || setup[fault.option])
     .sort((a, b) => a.schedule.length - b.schedule.length)
