@@ -11,14 +11,26 @@ import { isAnswered } from '../../framework/lab/harness.ts'
 import { lan, SERVERS, type ServerKind, type ServerSettings } from '../../framework/routers/dhcp-server.ts'
 import { serviceYaml } from '../../framework/workloads/index.ts'
 
-const skip = whyNoDhcpLab() ?? false
 const RANGE = [30, 250] as const
 /** The shortest that each server grants, or that leaves a slow machine time to renew. */
 const SHORT = { dnsmasq: { leaseSeconds: 120, renewSeconds: 10 }, kea: { leaseSeconds: 24, renewSeconds: 10 } }
 
-async function sceneWith(t: TestContext, kind: ServerKind, settings: Partial<ServerSettings> = {}, annotations = '') {
-  const scene = await DhcpLab.start('dhcpslow', kind)
+let labs = 0
+
+// The tests mostly wait for leases, so two groups run at once, each with two tests in labs of their own.
+describe('DHCP', { skip: whyNoDhcpLab() ?? false, concurrency: 2 }, () => {
+  for (const kind of SERVERS) describe(kind, () => testsWith(kind))
+  describe('other trouble', testsOfOtherTrouble)
+})
+
+async function start(t: TestContext, kind: ServerKind): Promise<DhcpLab> {
+  const scene = await DhcpLab.start(`dhcpslow${++labs}`, kind)
   t.after(() => scene.close())
+  return scene
+}
+
+async function sceneWith(t: TestContext, kind: ServerKind, settings: Partial<ServerSettings> = {}, annotations = '') {
+  const scene = await start(t, kind)
   await scene.server.start({ range: RANGE, ...SHORT[kind], ...settings })
   await scene.lab.apply(dhcpPoolYaml(RANGE, annotations))
   return scene
@@ -39,158 +51,156 @@ async function metallbctl({ lab }: DhcpLab, ...args: string[]): Promise<string> 
   return stdout + stderr
 }
 
-for (const kind of SERVERS)
-  describe(kind, { skip }, () => {
-    test('200 Services get addresses, all leases are renewed, and all are released', async t => {
-      const scene = await DhcpLab.start('dhcpslow', kind)
-      t.after(() => scene.close())
-      await scene.server.start({ range: RANGE, leaseSeconds: 600, renewSeconds: 90, pings: true })
-      const names = Array.from({ length: 200 }, (_, index) => `s${index}`)
-      await scene.lab.inBulk(async () => {
-        // Without endpoints, because the lab's API server would spend most of the time on them.
-        const spec = { type: 'LoadBalancer', ports: [{ port: 80 }] }
-        for (const name of names)
-          await scene.lab.kube.create(services, { metadata: { namespace: 'default', name }, spec })
-        const start = performance.now()
-        await scene.lab.apply(dhcpPoolYaml(RANGE))
-        // 50 s at four a second, but dnsmasq spends 18 of every 30 s waiting for its pings.
-        const addresses = await scene.served(200, 400_000)
-        t.diagnostic(`200 Services had addresses after ${Math.round(performance.now() - start)} ms`)
-        assert.equal(new Set(Object.values(addresses)).size, 200)
-        await scene.agree()
+function testsWith(kind: ServerKind): void {
+  test('200 Services get addresses, all leases are renewed, and all are released', async t => {
+    const scene = await start(t, kind)
+    await scene.server.start({ range: RANGE, leaseSeconds: 600, renewSeconds: 90, pings: true })
+    const names = Array.from({ length: 200 }, (_, index) => `s${index}`)
+    await scene.lab.inBulk(async () => {
+      // Without endpoints, because the lab's API server would spend most of the time on them.
+      const spec = { type: 'LoadBalancer', ports: [{ port: 80 }] }
+      for (const name of names)
+        await scene.lab.kube.create(services, { metadata: { namespace: 'default', name }, spec })
+      const began = performance.now()
+      await scene.lab.apply(dhcpPoolYaml(RANGE))
+      // 50 s at four a second, but dnsmasq spends 18 of every 30 s waiting for its pings.
+      const addresses = await scene.served(200, 400_000)
+      t.diagnostic(`200 Services had addresses after ${Math.round(performance.now() - began)} ms`)
+      assert.equal(new Set(Object.values(addresses)).size, 200)
+      await scene.agree()
 
-        const granted = new Map(scene.server.leases().map(({ address, expiresAt }) => [address, expiresAt]))
-        const isRenewed = () => scene.server.leases().every(one => one.expiresAt > granted.get(one.address)!)
-        await waitFor(isRenewed, 'the server to renew all leases')
-        assert.deepEqual(await scene.addresses(), addresses)
-        assert.doesNotMatch(scene.lab.logs('controller'), /DHCPLeaseExpiring|DHCPLeaseLost/)
-
-        await scene.remove(...names)
-        await waitFor(() => scene.server.leases().length === 0, 'the server to end all leases', 60_000)
-        await waitFor(async () => (await scene.leases()).length === 0, 'all DHCPLeases to be deleted')
-      })
-    })
-
-    test('another node renews when the renewing node dies just before, and restarts move no address', async t => {
-      const scene = await sceneWith(t, kind)
-      const { lab } = scene
-      await scene.create('web')
-      const addresses = await scene.served(1)
-      const first = await scene.status('web')
-      await sleepUntil(first.renewAt, -500)
-      await lab.kill(first.node!)
-      await waitFor(async () => (await scene.status('web')).node !== first.node, 'another node to renew')
-      const second = await scene.status('web')
-      assert.equal(second.address, first.address)
-      assert.ok(second.renewedAt! < first.expiresAt! && second.expiresAt! > first.expiresAt!)
-
-      await lab.heal()
-      await Promise.all([lab.stopController(), ...lab.plan.nodes.map(({ name }) => lab.stopSpeaker(name))])
-      const stopped = await scene.status('web')
-      await lab.restartController()
-      await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
-      await waitFor(async () => (await scene.status('web')).expiresAt! > stopped.expiresAt!, 'a renewal')
+      const granted = new Map(scene.server.leases().map(({ address, expiresAt }) => [address, expiresAt]))
+      const isRenewed = () => scene.server.leases().every(one => one.expiresAt > granted.get(one.address)!)
+      await waitFor(isRenewed, 'the server to renew all leases')
       assert.deepEqual(await scene.addresses(), addresses)
-      assert.deepEqual(await scene.events('web', 'ClearAssignment'), [])
-      assert.ok(await isAnswered(lab.client, `http://${addresses.web}/`, 60_000))
-      await scene.agree()
-    })
+      assert.doesNotMatch(scene.lab.logs('controller'), /DHCPLeaseExpiring|DHCPLeaseLost/)
 
-    test('without the server the address stays until the lease ends, with a warning before', async t => {
-      const scene = await sceneWith(t, kind)
-      const { lab, server } = scene
-      await scene.create('web')
-      const { web = '' } = await scene.served(1)
-      await server.kill()
-      // A short lease may end while `diagnose` runs, and the status has no times then.
-      const { renewAt, expiresAt } = await scene.status('web')
-      await sleepUntil(renewAt)
-      assert.match(
-        await event(scene, 'web', 'DHCPLeaseExpiring'),
-        /could not be renewed: the Service loses the address at/,
-      )
-      assert.notEqual(await lab.owner(web), undefined)
-      await problem(scene, 'web', 'NotRenewed')
-      assert.match(await metallbctl(scene, 'diagnose', 'service', 'default/web'), /could not be renewed/)
-
-      await sleepUntil(expiresAt, -10_000)
-      await scene.served(0)
-      assert.ok(Date.now() >= Date.parse(expiresAt!))
-      assert.match(await event(scene, 'web', 'DHCPLeaseLost'), /has expired/)
-      assert.equal(await lab.owner(web), undefined)
-
-      await server.start({ range: RANGE, ...SHORT[kind] })
-      assert.deepEqual(await scene.served(1), { web })
-      await waitFor(() => lab.owner(web), 'an owner')
-      await scene.agree()
-    })
-
-    test('after a DHCPNAK the address is withdrawn, and the Service gets the one that is reserved for it', async t => {
-      const scene = await sceneWith(t, kind, { range: [30, 99] })
-      await scene.create('web')
-      const { web = '' } = await scene.served(1)
-      const reservation = { clientId: 'metallb/default/web', address: lan(150) }
-      await scene.server.start({ range: [30, 99], ...SHORT[kind], reservation })
-      assert.match(await event(scene, 'web', 'DHCPLeaseLost'), new RegExp(`has refused ${web}`))
-      await waitFor(async () => (await scene.addresses()).web === reservation.address, 'the reserved address')
-      assert.equal(await scene.lab.owner(web), undefined)
-      await scene.agree()
-    })
-
-    test('a Service waits while the range is exhausted, and gets the address that another gives back', async t => {
-      const scene = await sceneWith(t, kind, { range: [30, 31] })
-      await scene.create('a', 'b')
-      const { a, b } = await scene.served(2)
-      await scene.create('c')
-      await problem(scene, 'c', 'NoOffer')
-      assert.match(await event(scene, 'c', 'AllocationFailed'), /no DHCP server offers an address/)
-      await scene.remove('a')
-      await waitFor(async () => (await scene.addresses()).c, 'an address of c')
-      assert.deepEqual(await scene.addresses(), { b, c: a })
-      await scene.agree()
-    })
-
-    test("a pool that is a small part of the server's range is served, and no other address is blocked", async t => {
-      const scene = await sceneWith(t, kind)
-      await scene.lab.apply(dhcpPoolYaml([240, 244]))
-      await scene.create('a', 'b', 'c')
-      for (const address of Object.values(await scene.served(3))) assert.match(address, /\.24[0-4]$/)
-      await scene.agree()
-      // Kea lists declined addresses in this file.
-      assert.doesNotMatch(readFileSync(scene.server.leaseFile, 'utf8'), /192\.168\.10\.(?!24[0-4])/)
-    })
-
-    test('of two servers each keeps its own leases, and offers outside the pool are not taken', async t => {
-      const scene = await sceneWith(t, kind, { range: [30, 39] })
-      const other = scene.addServer(kind === 'kea' ? 'dnsmasq' : 'kea', scene.lab.client)
-      await other.start({ range: [20, 29], ...SHORT[other.kind] })
-      await scene.create('a', 'b', 'c', 'd', 'e')
-      await scene.served(5)
-      assert.deepEqual(other.leases(), [])
-
-      await other.start({ range: [40, 49], ...SHORT[other.kind] })
-      await scene.create(...Array.from({ length: 10 }, (_, index) => `s${index}`))
-      const addresses = await scene.served(15)
-      const since = new Date().toISOString()
-      await waitFor(async () => (await scene.leases()).every(({ status }) => status!.renewedAt! > since), 'renewals')
-      assert.deepEqual(await scene.addresses(), addresses)
-      assert.doesNotMatch(scene.lab.logs('controller'), /DHCPLeaseLost/)
-      await scene.agree([scene.server, other])
-    })
-
-    test("with the node's MAC, each Service has a lease of its own, which another node can renew", async t => {
-      const scene = await sceneWith(t, kind, {}, 'metallb.io/dhcp-mac: node')
-      await scene.create('a', 'b', 'c')
-      const addresses = await scene.served(3)
-      const { node } = await scene.status('a')
-      await scene.lab.stopSpeaker(node!)
-      await waitFor(async () => (await scene.leases()).every(({ status }) => status?.node !== node), 'other nodes')
-      assert.deepEqual(await scene.addresses(), addresses)
-      await scene.agree()
+      await scene.remove(...names)
+      await waitFor(() => scene.server.leases().length === 0, 'the server to end all leases', 60_000)
+      await waitFor(async () => (await scene.leases()).length === 0, 'all DHCPLeases to be deleted')
     })
   })
 
-describe('other trouble', { skip }, () => {
+  test('another node renews when the renewing node dies just before, and restarts move no address', async t => {
+    const scene = await sceneWith(t, kind)
+    const { lab } = scene
+    await scene.create('web')
+    const addresses = await scene.served(1)
+    const first = await scene.status('web')
+    await sleepUntil(first.renewAt, -500)
+    await lab.kill(first.node!)
+    await waitFor(async () => (await scene.status('web')).node !== first.node, 'another node to renew')
+    const second = await scene.status('web')
+    assert.equal(second.address, first.address)
+    assert.ok(second.renewedAt! < first.expiresAt! && second.expiresAt! > first.expiresAt!)
+
+    await lab.heal()
+    await Promise.all([lab.stopController(), ...lab.plan.nodes.map(({ name }) => lab.stopSpeaker(name))])
+    const stopped = await scene.status('web')
+    await lab.restartController()
+    await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
+    await waitFor(async () => (await scene.status('web')).expiresAt! > stopped.expiresAt!, 'a renewal')
+    assert.deepEqual(await scene.addresses(), addresses)
+    assert.deepEqual(await scene.events('web', 'ClearAssignment'), [])
+    assert.ok(await isAnswered(lab.client, `http://${addresses.web}/`, 60_000))
+    await scene.agree()
+  })
+
+  test('without the server the address stays until the lease ends, with a warning before', async t => {
+    const scene = await sceneWith(t, kind)
+    const { lab, server } = scene
+    await scene.create('web')
+    const { web = '' } = await scene.served(1)
+    await server.kill()
+    // A short lease may end while `diagnose` runs, and the status has no times then.
+    const { renewAt, expiresAt } = await scene.status('web')
+    await sleepUntil(renewAt)
+    assert.match(
+      await event(scene, 'web', 'DHCPLeaseExpiring'),
+      /could not be renewed: the Service loses the address at/,
+    )
+    assert.notEqual(await lab.owner(web), undefined)
+    await problem(scene, 'web', 'NotRenewed')
+    assert.match(await metallbctl(scene, 'diagnose', 'service', 'default/web'), /could not be renewed/)
+
+    await sleepUntil(expiresAt, -10_000)
+    await scene.served(0)
+    assert.ok(Date.now() >= Date.parse(expiresAt!))
+    assert.match(await event(scene, 'web', 'DHCPLeaseLost'), /has expired/)
+    assert.equal(await lab.owner(web), undefined)
+
+    await server.start({ range: RANGE, ...SHORT[kind] })
+    assert.deepEqual(await scene.served(1), { web })
+    await waitFor(() => lab.owner(web), 'an owner')
+    await scene.agree()
+  })
+
+  test('after a DHCPNAK the address is withdrawn, and the Service gets the one that is reserved for it', async t => {
+    const scene = await sceneWith(t, kind, { range: [30, 99] })
+    await scene.create('web')
+    const { web = '' } = await scene.served(1)
+    const reservation = { clientId: 'metallb/default/web', address: lan(150) }
+    await scene.server.start({ range: [30, 99], ...SHORT[kind], reservation })
+    assert.match(await event(scene, 'web', 'DHCPLeaseLost'), new RegExp(`has refused ${web}`))
+    await waitFor(async () => (await scene.addresses()).web === reservation.address, 'the reserved address')
+    assert.equal(await scene.lab.owner(web), undefined)
+    await scene.agree()
+  })
+
+  test('a Service waits while the range is exhausted, and gets the address that another gives back', async t => {
+    const scene = await sceneWith(t, kind, { range: [30, 31] })
+    await scene.create('a', 'b')
+    const { a, b } = await scene.served(2)
+    await scene.create('c')
+    await problem(scene, 'c', 'NoOffer')
+    assert.match(await event(scene, 'c', 'AllocationFailed'), /no DHCP server offers an address/)
+    await scene.remove('a')
+    await waitFor(async () => (await scene.addresses()).c, 'an address of c')
+    assert.deepEqual(await scene.addresses(), { b, c: a })
+    await scene.agree()
+  })
+
+  test("a pool that is a small part of the server's range is served, and no other address is blocked", async t => {
+    const scene = await sceneWith(t, kind)
+    await scene.lab.apply(dhcpPoolYaml([240, 244]))
+    await scene.create('a', 'b', 'c')
+    for (const address of Object.values(await scene.served(3))) assert.match(address, /\.24[0-4]$/)
+    await scene.agree()
+    // Kea lists declined addresses in this file.
+    assert.doesNotMatch(readFileSync(scene.server.leaseFile, 'utf8'), /192\.168\.10\.(?!24[0-4])/)
+  })
+
+  test('of two servers each keeps its own leases, and offers outside the pool are not taken', async t => {
+    const scene = await sceneWith(t, kind, { range: [30, 39] })
+    const other = scene.addServer(kind === 'kea' ? 'dnsmasq' : 'kea', scene.lab.client)
+    await other.start({ range: [20, 29], ...SHORT[other.kind] })
+    await scene.create('a', 'b', 'c', 'd', 'e')
+    await scene.served(5)
+    assert.deepEqual(other.leases(), [])
+
+    await other.start({ range: [40, 49], ...SHORT[other.kind] })
+    await scene.create(...Array.from({ length: 10 }, (_, index) => `s${index}`))
+    const addresses = await scene.served(15)
+    const since = new Date().toISOString()
+    await waitFor(async () => (await scene.leases()).every(({ status }) => status!.renewedAt! > since), 'renewals')
+    assert.deepEqual(await scene.addresses(), addresses)
+    assert.doesNotMatch(scene.lab.logs('controller'), /DHCPLeaseLost/)
+    await scene.agree([scene.server, other])
+  })
+
+  test("with the node's MAC, each Service has a lease of its own, which another node can renew", async t => {
+    const scene = await sceneWith(t, kind, {}, 'metallb.io/dhcp-mac: node')
+    await scene.create('a', 'b', 'c')
+    const addresses = await scene.served(3)
+    const { node } = await scene.status('a')
+    await scene.lab.stopSpeaker(node!)
+    await waitFor(async () => (await scene.leases()).every(({ status }) => status?.node !== node), 'other nodes')
+    assert.deepEqual(await scene.addresses(), addresses)
+    await scene.agree()
+  })
+}
+
+function testsOfOtherTrouble(): void {
   test("a server that goes by the MAC alone is detected, and the nodes' leases stay as they are", async t => {
     const scene = await sceneWith(t, 'dnsmasq', {}, 'metallb.io/dhcp-mac: node')
     const { lab, server } = scene
@@ -271,4 +281,4 @@ describe('other trouble', { skip }, () => {
     await scene.remove('b')
     await scene.agree()
   })
-})
+}

@@ -17,8 +17,11 @@ const OUTAGE_MS = 20_000
 /** kubelet waits this long after the third kill. */
 const BACK_OFF_MS = 40_000
 
+const skip = whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack')
+let labs = 0
+
 async function start(t: TestContext, nodes?: number): Promise<KeepingLab> {
-  const net = await KeepingLab.start('keeping-slow', nodes)
+  const net = await KeepingLab.start(`keeping-slow${++labs}`, nodes)
   t.after(() => net.lab.close())
   return net
 }
@@ -42,7 +45,8 @@ async function timeOfReset(t: TestContext, open: Parameters<typeof allAre>[1]): 
   t.diagnostic(`reset after ${Date.now() - began} ms`)
 }
 
-describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack') }, () => {
+// These tests mostly wait for timers, so several run at once, in labs of their own.
+describe('keeping connections', { skip, concurrency: 3 }, () => {
   test('without API server, a node that is cut off for 2 s keeps them, and a dead one loses only its own', async t => {
     const { net, lab, first, second } = await afterTwoMoves(t)
     await lab.apiserver.stop()
@@ -221,14 +225,14 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await lab.keepConnections.startOn('node2')
     await logs('"nodeForwarding"')
   })
+})
 
-  test('they pass through 16 nodes', async t => {
-    const net = await start(t, 17)
-    await net.lab.keepConnections.start()
-    for (let node = 1; node < 16; node++) await net.fetchThrough(node)
-    const open = await net.openThrough(t, 16)
-    for (let node = 1; node < 16; node++) await net.hasHop(node, 'next_hop', node + 1)
-    await net.routeTo(17)
-    await allAre('alive', open)
-  })
+test('connections pass through 16 nodes', { skip }, async t => {
+  const net = await start(t, 17)
+  await net.lab.keepConnections.start()
+  for (let node = 1; node < 16; node++) await net.fetchThrough(node)
+  const open = await net.openThrough(t, 16)
+  for (let node = 1; node < 16; node++) await net.hasHop(node, 'next_hop', node + 1)
+  await net.routeTo(17)
+  await allAre('alive', open)
 })
