@@ -12,6 +12,8 @@ export type Tier = (typeof TIERS)[number]
 
 type Row = readonly [name: string, runner: `${RunnerName}${string}`]
 
+const slowAlone = SUITES.slow!.filter(file => !SUITES.timers!.includes(file))
+
 /** No part draws fresh inputs, so that a commit does not pass or fail by chance. */
 const TABLE: readonly Row[] = [
   ['static', 'static'],
@@ -24,7 +26,7 @@ const TABLE: readonly Row[] = [
   ['seeds/returning-node', 'robustness --seed 3342 --minutes 0.4 --faults link-down,pods-move'],
   ['seeds/stopped-node', 'robustness --seed 8477 --minutes 0.5'],
   ['extended', 'extended'],
-  ['debian/12', 'debian bookworm'],
+  ['debian/12', 'debian bookworm --busy 0'],
   ['debian/13', 'debian trixie'],
   ['simulation/fixed', 'simulation --release'],
   ['robustness/cpu-limit', 'robustness --seed 29974 --minutes 0.3 --faults link-down --cpu-limit 50m'],
@@ -32,7 +34,8 @@ const TABLE: readonly Row[] = [
   ['faults', 'faults'],
   ['kernel/features', `kernel ${Object.keys(KERNEL_TESTS).join(' ')}`],
   ...SUITES['guest-nodes']!.map((file): Row => [`kernel/${basename(file, '.test.ts')}`, `guest-nodes ${file}`]),
-  ...SUITES.slow!.map((file): Row => [`slow/${basename(file, '.slow.test.ts')}`, `slow ${file}`]),
+  ['slow/timers', 'timers'],
+  ...slowAlone.map((file): Row => [`slow/${basename(file, '.slow.test.ts')}`, `slow ${file}`]),
   ...CLUSTERS.map(({ name }): Row => [`cluster/${name}`, `cluster --cluster ${name}`]),
   ...COMPARED_CLUSTERS.map(({ name }): Row => [`upstream/${name}`, `upstream --cluster ${name}`]),
 ]

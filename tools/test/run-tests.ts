@@ -12,15 +12,15 @@ import { appendReport, CLONE_LACKS, countsOf, KERNEL_LACKS, notTested, type Skip
 import { filesOf, NODE_OPTIONS, NODE_USAGE, readArguments } from './selection.ts'
 import { SUITES } from './suites.ts'
 
-/** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
-const CONCURRENCY = { long: 3, other: 2 }
+/** How many files run side by side on two cores. Those of these suites mostly wait for timers. Others run in pairs. */
+const CONCURRENCY: Record<string, number> = { long: 3, extended: 3, timers: 4 }
 /** These run one after another at the end: they keep all cores busy, replace dist/, or count single packets. */
 const ALONE = globSync([
   'test/e2e/**/{heartbeats,lab-command,package.slow,takeover}.test.ts',
   'test/interop/bfd*.test.ts',
   'test/kernel/nodes/*.test.ts',
 ])
-/** A file that hangs must not take the suite with it. The longest one waits for DHCP leases for about 25 minutes. */
+/** A file that hangs must not take the suite with it. The longest ones take less than ten minutes. */
 const FILE_TIMEOUT_MS = 45 * 60_000
 
 /**
@@ -115,7 +115,7 @@ async function runFiles(files: readonly string[], concurrency: number): Promise<
 // The scenarios of a cluster take turns with it.
 const alone = files.filter(file => name === 'cluster' || ALONE.includes(file))
 const together = files.filter(file => !alone.includes(file))
-const concurrency = name === 'long' ? CONCURRENCY.long : CONCURRENCY.other
+const concurrency = CONCURRENCY[name] ?? 2
 if (hasOptions) {
   // Watch mode and coverage need a single run. In a group, the name filter would match the names of the files too.
   await runFiles(files, alone.length > 0 ? 1 : concurrency)

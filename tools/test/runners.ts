@@ -17,6 +17,7 @@ export const RUNNERS = {
   extended: { needs: 'long', program: 'node tools/test/run-tests.ts extended' },
   e2e: { needs: 'long', program: 'node tools/test/run-tests.ts e2e' },
   slow: { needs: 'slow', program: 'node tools/test/run-tests.ts slow' },
+  timers: { needs: 'slow', program: 'node tools/test/run-tests.ts timers' },
   simulation: { program: 'node test/simulation/run.ts' },
   robustness: { needs: 'lab', program: 'node test/robustness/run.ts' },
   faults: { needs: 'faults', program: 'node test/faults/run.ts' },

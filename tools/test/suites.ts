@@ -29,6 +29,11 @@ const extended = files(
   'test/e2e/**/{explain-outage,image,layer2-options,majority,monitoring,page}.test.ts',
   'test/e2e/**/{kubectl,kubectl-configuration,lab,lab-command,lab-guide}.test.ts',
 )
+/** These slow files mostly wait for timers, so they wait side by side in one part. The longest start first. */
+const timers = [
+  ...allFiles('test/**/{bgp-router-returns,new-key,prefix,racks}.slow.test.ts'),
+  ...allFiles('test/**/{calico-connections,data-planes,lasting-faults,other-speakers}.slow.test.ts'),
+]
 const guestNodes = files('test/kernel/nodes/*.test.ts')
 
 export const SUITES: Readonly<Record<string, readonly string[]>> = {
@@ -42,6 +47,7 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   extended,
   /** `npm run test:slow`. CI has no time for them. */
   slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),
+  timers,
   /** The images under other kernels, in QEMU. */
   'guest-nodes': guestNodes,
   /** test/cluster/run.ts names the files, because each needs a certain cluster. */

@@ -116,5 +116,6 @@ test('no part draws fresh seeds', () => {
 
 test('a release runs every unit test and every test in the lab once', () => {
   const suites = partsOf('release').flatMap(({ command }) => /run-tests\.ts (\w+)$/.exec(command)?.[1] ?? [])
-  assert.deepEqual(suites.flatMap(name => SUITES[name]).sort(), [...SUITES.unit!, ...SUITES.e2e!].sort())
+  const expected = [...SUITES.unit!, ...SUITES.e2e!, ...SUITES.timers!]
+  assert.deepEqual(suites.flatMap(name => SUITES[name]).sort(), expected.sort())
 })
