@@ -1,16 +1,10 @@
-# Each part of tools/test/parts.ts is a job of its own.
+# Each part of the tier ci in tools/test/parts.ts is a job of its own.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
-  workflow_call:
-    inputs:
-      tier:
-        description: The tier whose parts run
-        type: string
-        required: true
 
 permissions:
   contents: read
@@ -27,10 +21,8 @@ jobs:
         with:
           persist-credentials: false
       - id: list
-        env:
-          TIER: ${{ inputs.tier || 'ci' }}
         run: |
-          names=$(node tools/test/main.ts --tier "$TIER" --json)
+          names=$(node tools/test/main.ts --tier ci --json)
           echo "names=$names" >>"$GITHUB_OUTPUT"
 
   test:
@@ -70,8 +62,5 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: logs-${{ strategy.job-index }}
-          path: |
-            build/robustness
-            build/upstream
-            build/mutation/*-survivors.txt
+          path: build/robustness
           if-no-files-found: ignore

@@ -1,4 +1,4 @@
-# For a tag that `npm version` has made: images and chart go to the repository's registry, the files to a release of the forge.
+# For a version's tag: images and chart go to the repository's registry, the files to a release of the forge.
 # With the secrets COSIGN_KEY and COSIGN_PASSWORD they are signed. The manual goes to GitHub Pages.
 name: Release
 
@@ -35,9 +35,21 @@ jobs:
 
   test:
     needs: tag
-    uses: ./.github/workflows/ci.yaml
-    with:
-      tier: release
+    runs-on: ubuntu-24.04
+    container: node:26-bookworm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the record names earlier commits
+          persist-credentials: false
+      - name: Check that every part of the tests has passed
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          missing=$(node tools/test/main.ts --release --json)
+          if [ "$missing" != '[]' ]; then
+            echo "::error::Run npm run test:release. The record lacks a pass of $missing."
+            exit 1
+          fi
 
   build:
     needs: [tag, test]
