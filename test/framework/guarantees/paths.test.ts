@@ -30,6 +30,12 @@ guarantee('no-dead-route', (breaks, holds) => {
   holds('the route of a dead node ends with the hold time', [dies, without(26.5)], bgp)
   breaks('it stays longer', [dies, without(28)], bgp)
   holds('the node had lost its address before', [during(12, 13, 'address-lost', [first]), dies, without(26.5)], bgp)
+  const thaws = [...during(20, 25, 'speaker-frozen', [first]), paths(24, NODES, NODES, first)]
+  const hearsNothing = during(24, 60, 'one-way-loss', ['router'], [first])
+  holds('a speaker that hears nothing thaws, and the hold time begins again', [thaws, hearsNothing, without(31.5)], bgp)
+  breaks('its route stays beyond that', [thaws, hearsNothing, without(33)], bgp)
+  const isNotHeard = during(24, 60, 'one-way-loss', [first], ['router'])
+  breaks('the router cannot hear the speaker that thaws', [thaws, isNotHeard, without(31.5)], bgp)
   const returns = [
     ...dies,
     without(26),

@@ -5,15 +5,17 @@ import { canRunSpeaker, canServe, isGivenUp, isHealthy, isOutdated, mayHaveWrong
 import { hasHeartbeats } from './history.ts'
 import { announces, byNode, detectionMs, type Judge, type Run, type Subject } from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
-import { canWithdraw } from './stops.ts'
+import { canWithdraw, wakes } from './stops.ts'
 
 export function noDeadRoute(run: Run, { service, address }: Subject): Judge {
   const { moments, options } = run
   const isInTouch = byNode(run, node => canWithdraw(node, address, run))
   const isSilent = (node: string, moment: Moment) =>
     !canRunSpeaker(node, moment) || !moment.faults.reach(node, 'router')
+  // A speaker that wakes sends its overdue KEEPALIVE, which restarts the router's hold timer (RFC 4271 section 8.2.2).
+  const isHeardWaking = (node: string, moment: Moment) => wakes(node, moment) && moment.faults.routes(node, 'router')
   const hasTimedOut = byNode(run, node =>
-    throughout(moments, [boundMs('hold-time'), 0], moment => isSilent(node, moment)),
+    throughout(moments, [boundMs('hold-time'), 0], moment => isSilent(node, moment) && !isHeardWaking(node, moment)),
   )
   const hasSession = byNode(run, node =>
     throughout(moments, [boundMs('hold-time'), 0], moment => !isSilent(node, moment)),

@@ -100,6 +100,7 @@ function inMinority(node: string, run: Run): boolean[] {
   const lastsFor = (ms: number) => throughout(moments, [ms + (simulated ? 0 : LAG_MS), 0], (_, i) => isMinority[i]!)
   const byHeartbeats = lastsFor(detectionMs(run))
   // Only memberlist can drop a speaker that the node has heard through others, or of which a waking one has told it.
+  // A speaker that has stood still lists the speakers that died meanwhile, and passes that list on.
   let indirectUntilMs = 0
   return lastsFor(memberlistMs).map((byMemberlist, i) => {
     const moment = moments[i]!
@@ -111,8 +112,8 @@ function inMinority(node: string, run: Run): boolean[] {
   })
 }
 
-/** A speaker that has stood still lists the speakers that died meanwhile, and passes that list on. */
-function wakes(node: string, { event }: Moment): boolean {
+/** The node's speaker runs again after it has stood still. */
+export function wakes(node: string, { event }: Moment): boolean {
   if (event?.kind !== 'repair' || !event.fault.on.includes(node)) return false
   return event.fault.kind === 'node-hangs' || event.fault.kind === 'speaker-frozen'
 }
