@@ -5,6 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
+import { CHANGELOG } from '../../core/text/manual.ts'
 import { temporaryFolder } from '../system/temporary-folder.ts'
 
 export const CHARTS = { metallb: 'deploy/helm/metallb', 'print-values': 'src/adapters/install/print-values' }
@@ -32,6 +33,7 @@ export function packFiles(): string {
     ...FLAVOURS.map(manifestsFile),
     CTR_SCRIPT,
     ...filesIn('docs').filter(isPageOfManual),
+    CHANGELOG,
   ]
   const texts = Object.fromEntries(paths.map(path => [path, readFileSync(join(checkout(), path), 'utf8')]))
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9 } // the default takes seconds
@@ -52,7 +54,8 @@ export class BundledFiles {
   }
 
   manualPages(): string[] {
-    return (this.#texts ? Object.keys(this.#texts) : filesIn('docs')).filter(isPageOfManual)
+    const paths = this.#texts ? Object.keys(this.#texts) : filesIn('docs')
+    return [...paths.filter(isPageOfManual), CHANGELOG]
   }
 
   read(path: string): string {

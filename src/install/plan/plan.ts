@@ -11,7 +11,7 @@ import { checkCpuLimits, checkNodes, checkRollout, checkStatus } from './checks.
 import { storedLosses } from './configuration.ts'
 import { checkRegistry, type Delivery, type PullTest, pullTestFor } from './delivery.ts'
 import { type Difference, differenceOf, isEmpty } from './difference/difference.ts'
-import { checkDowngrade, checkSkippedRelease, runningVersion } from './difference/version.ts'
+import { checkDowngrade, checkSkippedRelease, noteUpgradeSteps, runningVersion } from './difference/version.ts'
 import type { GitProposal } from './git/proposal.ts'
 import { type GitChange, gitChange, textWithoutRegistry } from './git/text.ts'
 import { type HelmProposal, helmChange } from './helm-change.ts'
@@ -98,8 +98,10 @@ function findingsForGit(observation: Observation, request: Request, proposal: Gi
   const plan = change && !trial.failure ? planOfChange(observation, request, delivery, change) : undefined
   if (plan && 'findings' in plan) return [...plan.findings, ...webhooks]
 
-  const losses = storedLosses(situation, request.product, situation.running!)
+  const running = situation.running!
+  const losses = storedLosses(situation, request.product, running)
   return [
+    ...(hasOurPods(running) ? noteUpgradeSteps(runningVersion(running), request.product.version) : []),
     ...(trial.failure ? [trial.failure] : []),
     ...(plan ? [error(plan.message)] : losses.map(loss => warning(`${explainLoss(loss)}.`))),
     ...(change?.fit.findings ?? []),
@@ -150,6 +152,7 @@ function findingsOf(
   return [
     ...(replacesOurs ? checkDowngrade(runningVersion(running), request.product.version) : []),
     ...(replacesOurs ? checkSkippedRelease(runningVersion(running)) : []),
+    ...(replacesOurs ? noteUpgradeSteps(runningVersion(running), request.product.version) : []),
     ...(change ? checkManager(situation) : []),
     ...checkStatus(trial.statusFailure),
     ...checkNodes(state.nodes, delivery.images.registry),

@@ -123,6 +123,15 @@ test('metallbctl docs lists the pages, prints one or a section, and names what e
   assert.match(metallbctl(['docs', 'first-steps', 'pool']).stderr, /has no section pool, only .*1-a-pool/)
 })
 
+test('the command that the installer names prints the upgrade steps of this version, and no others', () => {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
+  const shown = readFileSync('test/contract/install/clusters/new-version.expected.txt', 'utf8')
+  const [, command] = /'metallbctl (docs .*?)'/.exec(shown) ?? assert.fail('the installer names no section')
+  const { stdout } = metallbctl(command!.split(' '))
+  assert.match(stdout, /^### Before you upgrade\n/)
+  assert.ok(readFileSync('CHANGELOG.md', 'utf8').includes(`\n## ${version}\n\n${stdout}\n### `))
+})
+
 function wordsIn(...patterns: string[]): number {
   const pages = globSync(patterns, { exclude: ['**/node_modules'] })
   return pages.flatMap(page => readFileSync(page, 'utf8').match(/\S+/g)!).length

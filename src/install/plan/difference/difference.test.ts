@@ -5,7 +5,7 @@ import type { Running } from '../../running.ts'
 import { unmetFields } from './fields.ts'
 import { objectChanges } from './objects.ts'
 import { valueChanges } from './values.ts'
-import { checkDowngrade, checkSkippedRelease, PREVIOUS_RELEASE, runningImages } from './version.ts'
+import { checkDowngrade, checkSkippedRelease, noteUpgradeSteps, PREVIOUS_RELEASE, runningImages } from './version.ts'
 
 const withSpec = (spec: object, more = {}) =>
   ({ kind: 'Service', metadata: { name: 'web' }, spec, ...more }) as KubeObject
@@ -112,6 +112,11 @@ test('only a version from before the previous release counts as a skipped releas
   const isRefused = (installed: string) => [...checkSkippedRelease(installed)].length > 0
   const versions = ['0.0.9', `${PREVIOUS_RELEASE}-rc.1`, PREVIOUS_RELEASE, '10.0.0', 'latest']
   assert.deepEqual(versions.filter(isRefused), versions.slice(0, 2))
+})
+
+test('the upgrade steps are named unless the version stays or goes back', () => {
+  const areNamed = (installed: string) => [...noteUpgradeSteps(installed, '1.1.0')].length > 0
+  assert.deepEqual(['1.0.0', 'latest', '1.1.0', '1.2.0'].filter(areNamed), ['1.0.0', 'latest'])
 })
 
 test('the running images are known also behind a port and before a digest', () => {

@@ -1,7 +1,8 @@
 /** Which version and which images run now? */
 import { compare, validateStrict } from 'compare-versions'
+import { CHANGELOG, manualCommand } from '../../../core/text/manual.ts'
 import { containerOf } from '../../../inspect/source/index.ts'
-import { type Finding, failure } from '../../finding.ts'
+import { type Finding, failure, note } from '../../finding.ts'
 import { type DeployedImages, NO_REGISTRY, versionOfTag } from '../../images.ts'
 import { hasOurPods, podOf, type Running } from '../../running.ts'
 import type { Setting } from '../../values.ts'
@@ -35,6 +36,15 @@ export function* checkSkippedRelease(installed: string): Iterable<Finding> {
       'skipped-release',
       `MetalLB ${installed} runs, and an upgrade must not skip a release. ` +
         `First upgrade to ${PREVIOUS_RELEASE}, with the metallbctl and the changelog of that release`,
+    )
+}
+
+/** A clone has the file, and a release has the command. Both begin with the steps of this version. */
+export function* noteUpgradeSteps(installed: string, own: string): Iterable<Finding> {
+  if (installed !== own && !isNewer(installed, own))
+    yield note(
+      `the version changes, so first read "Before you upgrade" in ${CHANGELOG}, ` +
+        `or run '${manualCommand(`${CHANGELOG}#before-you-upgrade`)}'`,
     )
 }
 

@@ -26,7 +26,7 @@ export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
 export const NEWEST_UPSTREAM: string = UPSTREAM_VERSIONS.at(-1)!
 
 /** What a build needs; a configuration of the linter, for one, would count for this checkout as well. */
-const SOURCES = ['deploy', 'docs', 'src', 'tools', 'package.json', 'package-lock.json']
+const SOURCES = ['deploy', 'docs', 'src', 'tools', 'package.json', 'package-lock.json', 'CHANGELOG.md']
 /** What the daemons need to run. */
 const PRODUCTS = ['dist', 'package.json', 'node_modules/koffi', 'node_modules/@koromix']
 const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline']
