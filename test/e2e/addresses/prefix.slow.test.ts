@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, ipAddressPools } from '../../../src/api/index.ts'
 import { type Lab, SERVICE_RANGE, waitFor } from '../../../src/lab/index.ts'
-import { advertisementOf } from '../../../src/testing/controller/link-prefix.ts'
+import { advertisementOf, UNIQUE_LOCAL } from '../../../src/testing/controller/link-prefix.ts'
 import { wrongClockEnv } from '../../../src/testing/system/wrong-clock.ts'
 import { eventually } from '../../framework/eventually.ts'
 import { linkLocalOf, Radvd } from '../../framework/routers/radvd.ts'
@@ -82,18 +82,21 @@ describe('an IPv6 prefix that changes', { skip }, () => {
       const { stdout } = await lab.router.exec(['grep', 'Icmp6InRouterSolicits', '/proc/net/snmp6'])
       return Number(stdout.match(/\d+\s*$/)![0])
     }
+    const calm = () => waitFor(() => staysTheSame(solicitations), 'the nodes to stop soliciting', 60_000)
+    // A node that still checks the router's last change would solicit for that reason.
+    await calm()
+    // A node that hears an unsolicited advertisement just before it would ask has its answer, and does not ask.
+    await scene.radvd.advertise([UNIQUE_LOCAL, prefixOf(4)], 'UnicastOnly on;')
     const summary = await underLoad(lab.client, scene.addresses(4), async () => {
       for (const [mac, hearers] of [
         [lab.node('node2').mac, 1],
         [ALL_NODES_MAC, 3],
       ] as const) {
-        // A node that still checks the router's last change would solicit for that reason.
-        await waitFor(() => staysTheSame(solicitations), 'the nodes to stop soliciting', 60_000)
         const before = await solicitations()
         await lab.client.exec([...SEND_FRAME, mac, Buffer.from(frame).toString('hex')])
         await waitFor(async () => (await solicitations()) >= before + hearers, 'the nodes to ask the router', 60_000)
+        await calm()
       }
-      await waitFor(() => staysTheSame(solicitations), 'the nodes to stop soliciting', 60_000)
     })
     await scene.servicesHave(4)
     assert.deepEqual(await scene.events('PrefixChanged'), changes)
