@@ -31,7 +31,7 @@ const extended = files(
 )
 /** These slow files mostly wait for timers, so they wait side by side in one part. The longest start first. */
 const timers = [
-  ...allFiles('test/**/{bgp-router-returns,new-key,prefix,racks}.slow.test.ts'),
+  ...allFiles('test/**/{bgp-router-returns,new-key,prefix}.slow.test.ts'),
   ...allFiles('test/**/{calico-connections,data-planes,lasting-faults,other-speakers}.slow.test.ts'),
 ]
 const guestNodes = files('test/kernel/nodes/*.test.ts')
