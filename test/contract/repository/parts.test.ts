@@ -19,8 +19,8 @@ afterEach(() => rmSync(folder, { recursive: true }))
 
 async function run(part: Part) {
   const results = await Array.fromAsync(runParts([part], true))
-  const [{ hasPassed, log }] = results
-  const logged = readFileSync(log, 'utf8')
+  const { hasPassed, log } = results[0]!
+  const logged = readFileSync(log!, 'utf8')
   for (const file of globSync('build/tests/stand-in.*')) rmSync(file)
   return { code: hasPassed ? 0 : 1, output: summaryOf(results), logged }
 }

@@ -29,7 +29,8 @@ export async function switchAndUndo(t: TestContext, upstream: Upstream, options:
     output = await mustDeploy(t, '--switch', ...args)
     await upstream.rolledOut()
   }
-  await underTraffic(t, 'to ours', switchOver, { losesOnlyAtMoves: upstream.row.source === 'chart' })
+  const limits = { losesOnlyAtMoves: upstream.row.source === 'chart' }
+  await underTraffic(t, 'to ours', switchOver, limits)
   assert.doesNotMatch(output, /loses these|gets back/)
   if (nameOf(upstream.row) === nameOf(SHOWN_SWITCH!)) assertPageShows(GUIDE, 'npm run deploy -- --switch', output)
   await runsOurs(upstream)
