@@ -138,6 +138,7 @@ for (const mode of ['native', 'frr'])
       const answered = (since: number) => waitFor(() => probe.responsesSince(since).length >= 100, '100 responses')
       await answered(0)
       await racks.setUplink('a1', 1, 'down')
+      t.after(() => racks.setUplink('a1', 1, 'up'))
       const cutAt = Date.now()
       await pathsBecome('a2,b1,b2')
       await answered(Date.now() + 1000)
@@ -147,7 +148,8 @@ for (const mode of ['native', 'frr'])
         `${lost.length} requests lost, the last ${lostMs} ms after the cut; detection time ${DETECTION_MS} ms`,
       )
       // The hold time is 90 s. The margin is for a busy machine.
-      assert.ok(lost.length > 0 && lostMs < 2 * DETECTION_MS, `${lostMs} ms`)
+      const losses = lost.map(({ sent, error }) => `${Math.round(sent - cutAt)} ms after the cut: ${error}`)
+      assert.ok(lost.length > 0 && lostMs < 2 * DETECTION_MS, losses.join('\n'))
       await sessionsBecome(ALL.filter(name => name !== 'a1 node1'))
       await prints(
         /on node1, peer tor at 10\.1\.0\.1 is down/,
