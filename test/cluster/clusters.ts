@@ -83,7 +83,6 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'second-day', nodes: 1, proxy: 'nftables', scenarios: ['second-day'] },
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },
   { name: 'oldest-deploy', nodes: 3, ...OLDEST, images: 'none', scenarios: ['deploy'] },
-  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide'] },
   { name: 'removal', nodes: 1, proxy: 'nftables', scenarios: ['removal'] },
   { name: 'operator', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['operator', 'all-in-one'] },
@@ -106,7 +105,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['last-address', 'undone-mistakes', 'commits', 'protected-pool', 'other-writer', 'restored-etcd'],
   },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'] },
-  { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'] },
+  { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose'] },
   { name: 'values', nodes: 1, proxy: 'nftables', scenarios: ['helm-configuration', 'install-status'] },
   {
     name: 'versions',

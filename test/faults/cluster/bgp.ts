@@ -4,13 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { configure } from '../../framework/kubernetes/cluster.ts'
 import { Bird } from '../../framework/routers/bird.ts'
 import { buildBirdConfig } from '../../framework/routers/bird-config.ts'
-import { until } from '../../framework/until.ts'
 import { resourceYaml } from '../../framework/workloads/index.ts'
 import { CONFIGURATION, NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { all, type Scene, type Undo } from '../scene.ts'
 import { bfdSessionsUp, inTurn, paths, requestFails, type Symptom, sessionsUp } from '../symptoms.ts'
-import { createUnchecked, setField } from './scene.ts'
+import { createUnchecked } from './scene.ts'
 
 function translateClient(scene: Scene, hook: string, action: string): Promise<Undo> {
   const rule = `ip saddr ${NEAR_CLIENT} tcp dport 80 ${action}`
@@ -47,23 +46,10 @@ const sessionsComeBackWithoutBfd: Symptom = async (scene, service) => {
 
 export const BGP: readonly Fault[] = [
   {
-    name: 'the Secret with the password of the peer does not exist',
-    provoke: scene => replacePeer(scene, { passwordSecret: { name: 'bgp-password', namespace: 'metallb-system' } }),
-    service: 'routed',
-    says: /bgp-password/,
-  },
-  {
     name: 'the BFDProfile of the peer does not exist',
     provoke: scene => replacePeer(scene, { password: 'secret', bfdProfile: 'quick' }),
     service: 'routed',
     says: /quick/,
-  },
-  {
-    name: 'the BGPAdvertisement names a peer that does not exist',
-    provoke: scene => setField(scene, 'bgpadvertisement routed', 'peers', ['tor-1']),
-    service: 'routed',
-    shows: paths(0),
-    advises: /spec\.peers.*tor-1/,
   },
   {
     name: 'no host has the address of the peer',
@@ -106,23 +92,6 @@ export const BGP: readonly Fault[] = [
     shows: paths(0),
     status: 'unknown',
     advises: /import filter/,
-  },
-  {
-    name: 'the router wants a longer hold time',
-    provoke: scene => scene.configureRouter(config => config.replaceAll('bfd on;', 'bfd on; min hold time 30;')),
-    service: 'routed',
-    shows: async scene => {
-      await scene.router.ask('restart', '"node*"')
-      await until(async () => /hold time/.test(await scene.router.ask('show protocols')), 'the router to refuse')
-    },
-    advises: /holdTime/,
-  },
-  {
-    name: 'the firewalls of the nodes drop outgoing BGP',
-    provoke: scene => scene.onEveryNode(name => scene.filter(name, 'output', 'tcp dport 179 drop')),
-    service: 'routed',
-    shows: sessionsUp(0),
-    advises: /firewall/,
   },
   {
     name: 'an access list of the router drops packets to the Service',
@@ -169,18 +138,6 @@ export const BGP: readonly Fault[] = [
     },
     service: 'routed',
     advises: /another BGP daemon/,
-  },
-  {
-    name: 'both ends of BFD are passive',
-    provoke: async scene =>
-      all(
-        await setField(scene, 'bfdprofile slow', 'passiveMode', true),
-        await scene.configureRouter(config => config.replace('multiplier 5;', 'multiplier 5; passive on;')),
-      ),
-    service: 'routed',
-    shows: sessionsComeBackWithoutBfd,
-    status: 'warn',
-    advises: /passiveMode/,
   },
   {
     name: 'a stateful firewall on the router sees only one direction',

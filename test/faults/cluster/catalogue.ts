@@ -2,18 +2,22 @@ import type { Fault } from '../fault.ts'
 import { ALLOCATION } from './allocation.ts'
 import { BGP } from './bgp.ts'
 import { ADVERTISEMENTS } from './configuration.ts'
+import { DISTURBANCES } from './disturbances.ts'
 import { INSTALLATION } from './installation.ts'
 import { LINK } from './link.ts'
-import { MEMBERSHIP } from './membership.ts'
 import { NODE } from './node.ts'
 import { PODS } from './pods.ts'
 import { ROUTES } from './routes.ts'
 
 export { buildClusterScene } from './scene.ts'
 
-/** Mistakes in the configuration, and faults on the path of a packet. */
-export const NETWORK_FAULTS: readonly Fault[] = [...ALLOCATION, ...ADVERTISEMENTS, ...BGP, ...LINK, ...NODE, ...ROUTES]
+/** MetalLB's daemons may warn about these, and keep their watches. */
+export const CONFIGURATION_FAULTS: readonly Fault[] = [...ALLOCATION, ...ADVERTISEMENTS, ...BGP]
 
-export const POD_FAULTS: readonly Fault[] = [...PODS, ...MEMBERSHIP, ...INSTALLATION]
+/** These hit only the clients and the Pods of a Service, so the daemons have nothing to warn about. */
+export const SILENT_FAULTS: readonly Fault[] = [...PODS, ...LINK, ...NODE, ...ROUTES]
 
-export const CLUSTER_FAULTS: readonly Fault[] = [...NETWORK_FAULTS, ...POD_FAULTS]
+/** These cut the daemons off, or replace their Pods. */
+export const DAEMON_FAULTS: readonly Fault[] = [...DISTURBANCES, ...INSTALLATION]
+
+export const CLUSTER_FAULTS: readonly Fault[] = [...CONFIGURATION_FAULTS, ...SILENT_FAULTS, ...DAEMON_FAULTS]

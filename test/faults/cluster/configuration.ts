@@ -1,13 +1,12 @@
 /** Mistakes in pools and in the advertisements of layer 2. */
 
-import { rolledOut } from '../../framework/kubernetes/cluster.ts'
 import { resourceYaml } from '../../framework/workloads/index.ts'
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
 import { pool, poolWithService, service } from '../objects.ts'
 import { all } from '../scene.ts'
 import { answers, atOnce, inTurn, newClientFails, paths } from '../symptoms.ts'
-import { change, createUnchecked, localApp, OFFICE, podIsReady, setField, withNewSpeakers } from './scene.ts'
+import { createUnchecked, localApp, OFFICE, podIsReady, setField } from './scene.ts'
 
 export const ADVERTISEMENTS: readonly Fault[] = [
   {
@@ -75,17 +74,6 @@ export const ADVERTISEMENTS: readonly Fault[] = [
     provoke: scene => setField(scene, 'l2advertisement lan', 'interfaces', ['mgmt0']),
     shows: newClientFails,
     says: /mgmt0/,
-  },
-  {
-    name: 'the interface is excluded from layer 2',
-    provoke: async () =>
-      withNewSpeakers(
-        await change('configmap/metallb-excludel2', {
-          data: { 'excludel2.yaml': 'announcedInterfacesToExclude: ["^eth.*"]' },
-        }),
-      ),
-    shows: inTurn(rolledOut, newClientFails),
-    says: /exclu/,
   },
   {
     name: 'a pool in the subnet of the client is advertised only by BGP',

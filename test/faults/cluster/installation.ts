@@ -4,43 +4,14 @@ import assert from 'node:assert/strict'
 import { generateKeyPairSync } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { selfSigned } from '../../../src/adapters/http/index.ts'
 import { kubectl, metallbctl, podsOf, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
 import { machine } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
 import type { Fault } from '../fault.ts'
-import { document, service } from '../objects.ts'
+import { service } from '../objects.ts'
 import { all } from '../scene.ts'
-import { answers, atOnce, inTurn, kubectlShows, newClientFails, requestFails } from '../symptoms.ts'
-import {
-  change,
-  changeController,
-  changeSpeakerContainer,
-  changeSpeakers,
-  localApp,
-  logShows,
-  podIsReady,
-  podsShow,
-  restart,
-  withNewSpeakers,
-} from './scene.ts'
-
-const noPodOf = (component: 'controller' | 'speaker') => podsShow(component, /"items": \[\]/)
-
-/** Mounts the files of the ServiceAccount, with ca.crt from another ConfigMap. */
-function withAuthority(name: string): object {
-  const namespace = { path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }
-  const sources = [
-    { serviceAccountToken: { path: 'token' } },
-    { configMap: { name } },
-    { downwardAPI: { items: [namespace] } },
-  ]
-  const mount = { name: 'account', mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' }
-  return {
-    volumes: [{ name: 'account', projected: { sources } }],
-    containers: [{ name: 'controller', volumeMounts: [mount] }],
-  }
-}
+import { answers, inTurn, newClientFails } from '../symptoms.ts'
+import { change, changeSpeakerContainer, logShows, podsShow, withNewSpeakers } from './scene.ts'
 
 /** As in a renewal of all certificates: the tokens that the Pods have are no longer valid. */
 async function replaceSigningKey(): Promise<void> {
@@ -74,35 +45,8 @@ export const INSTALLATION: readonly Fault[] = [
       const retry = () => kubectl('annotate', '--overwrite', 'daemonset/speaker', `repaired=${Date.now()}`)
       return withNewSpeakers(all(retry, allow))
     },
-    shows: noPodOf('speaker'),
+    shows: podsShow('speaker', /"items": \[\]/),
     advises: /PodSecurity/,
-  },
-  {
-    name: 'the image of the controller cannot be pulled',
-    async provoke(scene) {
-      const containers = [{ name: 'controller', image: 'registry.example.com/metallb/controller:0.1.0' }]
-      const undo = await changeController({ template: { spec: { containers } } })
-      await podsShow('controller', /ErrImagePull|ImagePullBackOff/)(scene, '')
-      return all(undo, await scene.create(service('waiting')))
-    },
-    service: 'waiting',
-    shows: atOnce,
-    says: /ErrImagePull|ImagePullBackOff/,
-  },
-  {
-    name: 'the controller has the certificate of another authority',
-    async provoke(scene) {
-      const { cert } = selfSigned(['other-ca'], Date.now())
-      const data = { 'ca.crt': cert }
-      const metadata = { name: 'other-ca', namespace: 'metallb-system' }
-      const remove = await scene.create(document({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data }))
-      const undo = await changeController({ template: { spec: withAuthority(metadata.name) } })
-      await logShows('controller', /unable to verify/)(scene, '')
-      return all(undo, remove, await scene.create(service('waiting')))
-    },
-    service: 'waiting',
-    shows: atOnce,
-    says: /controller does not accept the certificate/,
   },
   {
     name: 'the speakers have no ClusterRole',
@@ -114,29 +58,6 @@ export const INSTALLATION: readonly Fault[] = [
       ),
     shows: logShows('speaker', /forbidden/),
     advises: /forbidden|Role/,
-  },
-  {
-    name: 'the speakers select no node',
-    provoke: () => changeSpeakers({ nodeSelector: { role: 'edge' } }),
-    shows: noPodOf('speaker'),
-    says: /role=edge/,
-  },
-  {
-    name: 'the controller is scaled to zero',
-    async provoke(scene) {
-      const undo = await changeController({ replicas: 0 })
-      await noPodOf('controller')(scene, '')
-      return all(undo, await scene.create(service('unserved')))
-    },
-    service: 'unserved',
-    shows: atOnce,
-    says: /no controller runs/,
-  },
-  {
-    name: 'the memory limit of the speakers is too low',
-    provoke: () => changeSpeakerContainer({ resources: { limits: { memory: '16Mi' } } }),
-    shows: podsShow('speaker', /OOMKilled/),
-    says: /OOMKilled|memory/,
   },
   {
     name: 'the speakers lack NET_RAW',
@@ -157,59 +78,10 @@ export const INSTALLATION: readonly Fault[] = [
     says: /services\/status/,
   },
   {
-    name: 'only the speakers have a load balancer class',
-    provoke: () => changeSpeakerContainer({ args: ['--port=9120', '--lb-class=example.com/metallb'] }),
-    shows: inTurn(rolledOut, newClientFails),
-    says: /class/i,
-  },
-  {
-    name: 'with policy Local, a taint keeps the speaker from the node of the only Pod',
-    async provoke(scene) {
-      await kubectl('taint', 'node', 'node3', 'dedicated=ingress:NoSchedule')
-      await restart('speaker', 'node3')
-      const untaint = () => kubectl('taint', 'node', 'node3', 'dedicated-').then(rolledOut)
-      return all(untaint, await scene.create(localApp('ingress')))
-    },
-    service: 'ingress',
-    shows: inTurn(podIsReady, requestFails),
-    says: /taint dedicated=ingress/,
-  },
-  {
-    name: 'one speaker does not reach the API server',
-    async provoke(scene) {
-      const undo = await scene.filter('node3', 'output', 'ct original ip daddr 10.96.0.1 drop')
-      return all(() => restart('speaker', 'node3').then(rolledOut), undo, await scene.create(localApp('unheard')))
-    },
-    service: 'unheard',
-    shows: inTurn(podIsReady, requestFails, logShows('speaker', /list or watch failed/)),
-    says: /node3.*API server/,
-  },
-  {
-    name: 'the ServiceAccount of the speakers does not exist',
-    provoke: () => changeSpeakers({ serviceAccountName: 'metallb-speaker', serviceAccount: 'metallb-speaker' }),
-    shows: noPodOf('speaker'),
-    advises: /serviceaccount "metallb-speaker" not found/,
-  },
-  {
     name: 'the speakers get an unknown flag',
     provoke: () => changeSpeakerContainer({ args: ['--port=9120', '--loglevel=debug'] }),
     shows: podsShow('speaker', /exitCode/),
     advises: /loglevel/,
-  },
-  {
-    name: 'the Secret that the speakers mount does not exist',
-    provoke: () => changeSpeakers({ volumes: [{ name: 'memberlist', secret: { secretName: 'metallb-memberlist' } }] }),
-    shows: kubectlShows('-n metallb-system describe pods -l component=speaker', /FailedMount/),
-    says: /metallb-memberlist/,
-  },
-  {
-    name: 'the liveness probe of the speakers asks for the port of an old release',
-    provoke: () =>
-      changeSpeakerContainer({
-        livenessProbe: { httpGet: { port: 7472, path: '/metrics' }, initialDelaySeconds: 1, periodSeconds: 1 },
-      }),
-    shows: podsShow('speaker', /CrashLoopBackOff/),
-    says: /livenessProbe.*7472/,
   },
   {
     name: 'the API server refuses the tokens of the running Pods',

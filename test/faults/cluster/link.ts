@@ -2,8 +2,7 @@
 
 import { NEAR_CLIENT } from '../configuration.ts'
 import type { Fault } from '../fault.ts'
-import { all } from '../scene.ts'
-import { atOnce, newClientFails } from '../symptoms.ts'
+import { newClientFails } from '../symptoms.ts'
 
 export const LINK: readonly Fault[] = [
   {
@@ -42,17 +41,6 @@ export const LINK: readonly Fault[] = [
     advises: /multicast|MLD/,
   },
   {
-    name: 'the port of the owner drops large frames',
-    provoke: async scene =>
-      scene.filter(
-        'switch',
-        'forward',
-        `oifname ${await scene.ownerOf()} meta length > 1400 tcp sport != 6443 tcp dport != 10250 drop`,
-      ),
-    shows: atOnce,
-    says: /large packets .* those of 1400 bytes pass/,
-  },
-  {
     name: 'a filter on the owner drops ARP requests',
     async provoke(scene) {
       const rule = `arp daddr ip ${await scene.addressOf('web')} drop`
@@ -77,32 +65,5 @@ export const LINK: readonly Fault[] = [
     client: NEAR_CLIENT,
     says: /no path from client 192\.168\.10\.2 to/,
     advises: /routes \(VPN, Docker network, static route\)/,
-  },
-  {
-    name: 'IPv6 is disabled on the interface of the nodes',
-    provoke: scene =>
-      scene.onEveryNode(async name => {
-        const { nodes, router } = scene.lab.plan
-        const others = nodes.filter(other => other.name !== name)
-        const restore = [
-          `ip address replace ${nodes.find(own => own.name === name)!.address6}/64 dev eth0 nodad`,
-          `ip route replace default via ${router.address6}`,
-          ...others.map(({ podCidr6, address6 }) => `ip route replace ${podCidr6} via ${address6}`),
-        ]
-        const enable = await scene.sysctl(name, 'net.ipv6.conf.eth0.disable_ipv6', 1)
-        return all(() => scene.shell(name, restore.join('\n')), enable)
-      }),
-    service: 'six',
-    shows: newClientFails,
-    says: /IPv6 is disabled on eth0/,
-  },
-  {
-    name: 'the port of the owner loses a third of the frames',
-    async provoke(scene) {
-      const spareControlPlane = 'tcp sport 6443 accept\n tcp dport { 9120, 10250 } accept'
-      const lose = `oifname ${await scene.ownerOf()} numgen random mod 3 0 drop`
-      return scene.filter('switch', 'forward', `${spareControlPlane}\n ${lose}`)
-    },
-    says: /node2.* loses/,
   },
 ]

@@ -49,18 +49,6 @@ export function setField(scene: Scene, object: string, field: string, value: unk
 
 type Component = 'controller' | 'speaker'
 
-/** Deletes the Pods, so that new ones start. */
-export async function restart(component: Component, node?: string): Promise<void> {
-  const where = node === undefined ? [] : [`--field-selector=spec.nodeName=${node}`]
-  await kubectl('delete', 'pods', `--selector=component=${component}`, '--grace-period=2', ...where)
-}
-
-/** For what speakers read only when they start. */
-export async function withNewSpeakers(undo: Undo, node?: string): Promise<Undo> {
-  await restart('speaker', node)
-  return all(() => restart('speaker', node).then(rolledOut), undo)
-}
-
 /** Changes an object in MetalLB's namespace, or in none, by a strategic merge patch. */
 export async function change(object: string, patch: object): Promise<Undo> {
   const { metadata, status: _, ...fields } = JSON.parse(await kubectl('get', object, '--output=json'))
@@ -70,18 +58,17 @@ export async function change(object: string, patch: object): Promise<Undo> {
   return () => kubectl('patch', object, '--type=json', '--patch', JSON.stringify([...before, labels]))
 }
 
+/** For what speakers read only when they start. */
+export async function withNewSpeakers(undo: Undo): Promise<Undo> {
+  const restart = () => kubectl('delete', 'pods', '--selector=component=speaker', '--grace-period=2')
+  await restart()
+  return all(() => restart().then(rolledOut), undo)
+}
+
 /** As if the speakers had been installed so: a rolling update would stop at the first Pod that fails. */
-export async function changeSpeakers(pod: object): Promise<Undo> {
-  return withNewSpeakers(await change('daemonset/speaker', { spec: { template: { spec: pod } } }))
-}
-
-export function changeSpeakerContainer(container: object): Promise<Undo> {
-  return changeSpeakers({ containers: [{ name: 'speaker', ...container }] })
-}
-
-export async function changeController(spec: object): Promise<Undo> {
-  const strategy = { type: 'Recreate', rollingUpdate: null }
-  return all(rolledOut, await change('deployment/controller', { spec: { strategy, ...spec } }))
+export async function changeSpeakerContainer(container: object): Promise<Undo> {
+  const containers = [{ name: 'speaker', ...container }]
+  return withNewSpeakers(await change('daemonset/speaker', { spec: { template: { spec: { containers } } } }))
 }
 
 const WEBHOOKS = 'validatingwebhookconfiguration/metallb-webhook-configuration'
