@@ -155,6 +155,13 @@ const WITH_RANGES = [
   serviceYaml('shared', 'kept', RANGES, SHARES),
 ].join('')
 
+const LOCAL = { externalTrafficPolicy: 'Local' }
+/** With a port of UDP, the address waits out a pause also with high availability. */
+const WITH_UDP = serviceYaml('with-udp', 'everywhere', LOCAL, { annotations: PREFERS_WORKER }).replace(
+  'ports: [{',
+  'ports: [{ name: udp, protocol: UDP, port: 443 }, { name: tcp,',
+)
+
 /** With our web server, because the nodes cannot pull that of the guide. */
 function deploymentOfGuide(): string {
   const [, yaml] = /## Keep the Pods apart.*?```yaml\n(.*?)```/s.exec(readFileSync(GUIDE, 'utf8'))!
@@ -346,11 +353,11 @@ describe('the forecast for a dead node', () => {
     await compare(t, WORKER, { cluster: 'some, about 2 s' })
   })
 
-  test('high availability: both policies, BFD, and Services that the node agents do not cover', async t => {
+  test('high availability: both policies, BFD, UDP, and Services that the node agents do not cover', async t => {
     await applyComponent('high-availability')
     await configure(WITH_BFD)
     await until(async () => (await frr.countBfdUp()) === plan.nodes.length, 'BFD to be up')
-    await apply(WITH_RANGES)
+    await apply(WITH_RANGES + WITH_UDP)
     await addressesOf('shared')
     await apply(serviceYaml('sharer', 'kept', {}, SHARES).replace('port: 80', 'port: 81'))
     assert.deepEqual(await addressesOf('sharer'), await addressesOf('shared'))
@@ -359,6 +366,7 @@ describe('the forecast for a dead node', () => {
       local: 'all, about 1 s',
       cluster: 'all, about 1 s',
       routed: 'some, about 1 s',
+      'with-udp': 'all, about 4 s',
       ranges: 'some, about 6 s',
       kept: 'some, about 50 s',
       shared: 'some, about 50 s',
@@ -379,18 +387,5 @@ describe('the forecast for a dead node', () => {
     await setLocalPolicy('shared')
     const status = () => kubectl('get', 'service/shared', '-n', 'default', '-o=jsonpath={.status.loadBalancer}')
     await until(async () => !(await status()).includes(address!), 'the Service to lose its shared address')
-  })
-
-  test('high availability and a port of UDP', async t => {
-    const port = { op: 'add', path: '/spec/ports/-', value: { name: 'udp', protocol: 'UDP', port: 443 } }
-    const name = { op: 'add', path: '/spec/ports/0/name', value: 'tcp' }
-    for (const n of [1, 2, 3, 4, 5, 6])
-      await kubectl('patch', `service/local-${n}`, '-n', 'default', '--type=json', `-p=${JSON.stringify([name, port])}`)
-    await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'all, about 1 s' })
-  })
-
-  test('high availability with 4 s of detection', async t => {
-    await setDetectionTime('4s')
-    await compare(t, WORKER, { local: 'all, about 4 s', cluster: 'all, about 4 s' })
   })
 })

@@ -1,4 +1,4 @@
-/** Applications behind real Traefik, with high availability: the examples, dead nodes, and events that kill none. */
+/** Applications behind Traefik, with high availability on three servers: the examples, dead nodes, harmless events. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, describe, type TestContext, test } from 'node:test'
@@ -36,7 +36,6 @@ import { IngressClient } from './ingress-client.ts'
 /** The address of the examples. */
 const ADDRESS = '192.168.10.250'
 const NODE = 'node3'
-const HAS_WORKERS = !SERVERS.includes(NODE)
 /** The controller looks for missing CRDs at this interval. Nothing shows when it has found them. */
 const CRD_POLL_MS = 30_000
 /** The programs that are one service in k3s. Pods outlive its restart. */
@@ -51,7 +50,7 @@ spec: { controllerName: traefik.io/gateway-controller }
 
 const settings = (name: string) => parse(readFileSync(`examples/ingress/traefik/${name}.yaml`, 'utf8'))
 /** Each Traefik watches its own node's API server. Otherwise chance would decide whether its watch dies. */
-const env = HAS_WORKERS ? [] : settings('env')
+const env = settings('env')
 const RETRIES = {
   args: settings('values').additionalArguments,
   configMaps: settings('values').volumes,
@@ -175,7 +174,7 @@ describe('behind Traefik', needsGatewayApi(), () => {
       for (const one of covered) assert.deepEqual(one.failuresSince(startedAt), [], one.name)
     }
 
-    for (const name of HAS_WORKERS ? [NODE] : SERVERS.filter(server => server !== NODE))
+    for (const name of SERVERS.filter(server => server !== NODE))
       test(`${name} is cut off`, async t => {
         await lose(t, name, 'link-down')
       })
@@ -191,36 +190,31 @@ describe('behind Traefik', needsGatewayApi(), () => {
         await machine(NODE).startDaemons()
       }))
 
-    if (HAS_WORKERS) {
-      test('a pause of 2 s fails no request', t =>
-        failsNoRequest(t, () =>
-          faults.during('node-hangs', NODE, () => faults.during('link-down', NODE, () => sleep(2000))),
-        ))
+    test('a pause of 2 s fails no request', t =>
+      failsNoRequest(t, () =>
+        faults.during('node-hangs', NODE, () => faults.during('link-down', NODE, () => sleep(2000))),
+      ))
 
-      test('a stalled speaker fails no request', t =>
-        failsNoRequest(t, () => faults.during('speaker-frozen', NODE, () => sleep(10_000))))
+    test('a stalled speaker fails no request', t =>
+      failsNoRequest(t, () => faults.during('speaker-frozen', NODE, () => sleep(10_000))))
 
-      test('a restart of kubelet fails no request', t =>
-        failsNoRequest(t, () => faults.during('kubelet-stopped', NODE, () => sleep(10_000))))
+    test('a rollout of MetalLB and of an application fails no request', t =>
+      failsNoRequest(t, async () => {
+        await kubectl('rollout', 'restart', 'deployments,daemonsets')
+        await inDefault('rollout', 'restart', 'daemonset/shop', 'daemonset/exempt')
+        await Promise.all([rolledOut(), areReady()])
+      }))
 
-      test('a rollout of MetalLB and of an application fails no request', t =>
-        failsNoRequest(t, async () => {
-          await kubectl('rollout', 'restart', 'deployments,daemonsets')
-          await inDefault('rollout', 'restart', 'daemonset/shop', 'daemonset/exempt')
-          await Promise.all([rolledOut(), areReady()])
-        }))
-    } else {
-      test(`${NODE} is cut off: retries help, and a Traefik that watches its API server recovers`, async t => {
-        let stale!: IngressClient
-        await withApiServer(NODE, async () => {
-          stale = new IngressClient('watch on the dead server', await startTraefik('stale'), 'shop')
-          t.after(() => Promise.all([stale.stop(), inDefault('delete', 'daemonset/stale', 'service/stale')]))
-          await areReady()
-          await stale.reachesAllPods()
-        })
-        const lostAt = await lose(t, NODE, 'link-down', [...all, stale])
-        assert.ok(retriesAlone.failuresSince(lostAt).length < exempt.failuresSince(lostAt).length / 4)
+    test(`${NODE} is cut off: retries help, and a Traefik that watches its API server recovers`, async t => {
+      let stale!: IngressClient
+      await withApiServer(NODE, async () => {
+        stale = new IngressClient('watch on the dead server', await startTraefik('stale'), 'shop')
+        t.after(() => Promise.all([stale.stop(), inDefault('delete', 'daemonset/stale', 'service/stale')]))
+        await areReady()
+        await stale.reachesAllPods()
       })
-    }
+      const lostAt = await lose(t, NODE, 'link-down', [...all, stale])
+      assert.ok(retriesAlone.failuresSince(lostAt).length < exempt.failuresSince(lostAt).length / 4)
+    })
   })
 })

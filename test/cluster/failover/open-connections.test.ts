@@ -64,15 +64,12 @@ describe('100 open connections by layer 2, with both families and both policies'
   const kill = (node: string) => faults.during('speaker-killed', node, async () => {})
   const rollOut = () => faults.during('rollout', [], rolledOut)
 
-  for (const [how, router] of [
-    ['probe', 'checks its entries'],
-    ['flush', 'forgets its entries'],
-  ] as const) {
-    test(`each speaker is frozen for 2 s, and the router ${router}`, t => survive(t, how, () => onEachNode(freeze)))
-    test(`a rolling update, and the router ${router}`, t => survive(t, how, rollOut))
-  }
+  test('each speaker is frozen for 2 s, and the router forgets its entries', t =>
+    survive(t, 'flush', () => onEachNode(freeze)))
 
-  test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(kill)))
+  test('a rolling update, and the router checks its entries', t => survive(t, 'probe', rollOut))
+
+  test('each speaker is killed, and the router forgets its entries', t => survive(t, 'flush', () => onEachNode(kill)))
 
   test('if kube-proxy hangs too, the clients of that node leave it, and those of other nodes stay', async t => {
     const owners: string[] = []

@@ -20,6 +20,7 @@ import {
   addressesOf,
   apply,
   client,
+  emptyCluster,
   kube,
   kubectl,
   metallbctl,
@@ -128,6 +129,7 @@ async function measureOutage(t: TestContext, lost: string) {
 }
 
 before(async () => {
+  await emptyCluster()
   await onAllMachines(async machine => {
     await machine.must(['ip', 'link', 'add', 'cilium_host', 'type', 'bridge'])
     await machine.must(['sh', '-ec', CILIUM_TUNNEL.add])

@@ -155,6 +155,9 @@ describe('avoiding dead nodes', () => {
   for (const name of NODES.toReversed()) test(`${name} is cut off`, t => measure(t, name, 'crash'))
   test('node2 hangs', t => measure(t, 'node2', 'hang'))
 
+  // The removal of a Node depends neither on the number of nodes nor on kube-proxy's mode, so one cluster tests it.
+  if (!HAS_OTHER_SERVERS) return
+
   const retired = NODES.at(-1)!
 
   /** Returns for how long the node's Pod was still an endpoint after the deletion. */
@@ -203,9 +206,8 @@ describe('avoiding dead nodes', () => {
     else t.diagnostic('Kubernetes has removed the endpoint already')
   })
 
-  if (HAS_OTHER_SERVERS)
-    test('with high availability, such a retired node is avoided as well', async t => {
-      await applyComponent('high-availability')
-      await retire(t)
-    })
+  test('with high availability, such a retired node is avoided as well', async t => {
+    await applyComponent('high-availability')
+    await retire(t)
+  })
 })

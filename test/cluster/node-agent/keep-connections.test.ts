@@ -35,6 +35,8 @@ import { ECHO_CONTAINER, echoServers, workloadYaml } from '../../framework/workl
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from '../shared/dual-stack.ts'
 
 const RETURN_PATH = /metallb\.js return-path/
+/** Two tests do not depend on kube-proxy's mode, and run only with nftables. */
+const USES_NFTABLES = JSON.parse(process.env.TEST_CLUSTER!).proxy === 'nftables'
 
 /** These Pods keep serving while they terminate. */
 const LINGERING = workloadYaml('DaemonSet', 'lingering', {
@@ -93,13 +95,14 @@ describe('keeping connections', () => {
     await noneBreaks(...all)
   })
 
-  test('a rolling update of speakers and return path breaks none, with ECMP and without graceful restart', async t => {
-    const all = [await openTo(t, 'bgp', 'bgp-local'), await openTo(t, 'lan', 'lan-local')]
-    await kubectl('rollout', 'restart', 'daemonset/speaker', 'daemonset/return-path')
-    await rolledOut()
-    await isRoutedTo(frr, 'bgp', NODES)
-    await noneBreaks(...all)
-  })
+  if (USES_NFTABLES)
+    test('a rolling update of speakers and agents breaks none, with ECMP and without graceful restart', async t => {
+      const all = [await openTo(t, 'bgp', 'bgp-local'), await openTo(t, 'lan', 'lan-local')]
+      await kubectl('rollout', 'restart', 'daemonset/speaker', 'daemonset/return-path')
+      await rolledOut()
+      await isRoutedTo(frr, 'bgp', NODES)
+      await noneBreaks(...all)
+    })
 
   test('a Pod that terminates keeps its connections, with policy Local', async t => {
     const open = await openTo(t, 'lan-local', 'bgp-local')
@@ -110,19 +113,23 @@ describe('keeping connections', () => {
     await noneBreaks(open)
   })
 
-  test('drain waits for the connections of a node, and its reboot then breaks none', async t => {
-    const old = await openTo(t, 'lan')
-    const { code, stderr } = await metallbctl('drain', 'node3', '--wait-for-connections', '--timeout=8s')
-    assert.match(`${code} ${stderr}`, /^1 .*still waiting for 100 connections through node3 to end/)
-    const open = await openTo(t, 'lan', 'bgp')
-    old.close()
-    assert.match(await mustRunMetallbctl('drain', 'node3', '--wait-for-connections'), /no connection passes through it/)
-    await faults.during('reboot', 'node3', () => noneBreaks(open))
-    await mustRunMetallbctl('undrain', 'node3')
-    await isOwnedBy('lan', 'node3')
-    await isRoutedTo(frr, 'bgp', NODES)
-    await noneBreaks(open)
-  })
+  if (USES_NFTABLES)
+    test('drain waits for the connections of a node, and its reboot then breaks none', async t => {
+      const old = await openTo(t, 'lan')
+      const { code, stderr } = await metallbctl('drain', 'node3', '--wait-for-connections', '--timeout=8s')
+      assert.match(`${code} ${stderr}`, /^1 .*still waiting for 100 connections through node3 to end/)
+      const open = await openTo(t, 'lan', 'bgp')
+      old.close()
+      assert.match(
+        await mustRunMetallbctl('drain', 'node3', '--wait-for-connections'),
+        /no connection passes through it/,
+      )
+      await faults.during('reboot', 'node3', () => noneBreaks(open))
+      await mustRunMetallbctl('undrain', 'node3')
+      await isOwnedBy('lan', 'node3')
+      await isRoutedTo(frr, 'bgp', NODES)
+      await noneBreaks(open)
+    })
 
   test('a reboot without drain resets connections once, although the speaker is back before the rules', async t => {
     await move('lan', 'node2')
