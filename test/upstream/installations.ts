@@ -1,7 +1,7 @@
 /** Three installations in one cluster, with the shipped manifests but for namespace, class, ports and webhooks. */
 import { type Manifest, parseManifests } from '../framework/deploy/manifests.ts'
 import { apply, kubectl, NAMESPACE } from '../framework/kubernetes/cluster.ts'
-import { writeKustomization } from '../framework/kubernetes/installation.ts'
+import { untilCrdsAreEstablished, writeKustomization } from '../framework/kubernetes/installation.ts'
 import { NEWEST_UPSTREAM } from '../framework/kubernetes/setup/releases.ts'
 import { readUpstream, withOurImages } from '../framework/upstream-files.ts'
 import { INSTALLATIONS, type Installation } from './results.ts'
@@ -46,7 +46,7 @@ export async function install(installations: readonly Installation[], replacesOn
   const manifests = { ...MANIFESTS }
   if (replacesOnlyImages) manifests.default = () => withOurImages(readUpstream('metallb-native.yaml', OLD_UPSTREAM))
   for (const installation of installations) await applyObjects(objectsOf(installation, await manifests[installation]()))
-  await kubectl('wait', '--for=condition=Established', 'crds', '--all')
+  await untilCrdsAreEstablished()
 }
 
 function objectsOf(installation: Installation, manifest: string): Manifest[] {

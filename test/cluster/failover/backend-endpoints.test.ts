@@ -10,6 +10,7 @@ import {
   type EndpointSliceResource,
   endpointSlices,
   isPodReady,
+  leases,
   pods,
   SERVICE_NAME_LABEL,
   UNREACHABLE_NODES_ANNOTATION,
@@ -24,7 +25,7 @@ import {
   rolledOut,
 } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
-import { applyComponent } from '../../framework/kubernetes/installation.ts'
+import { applyComponent, untilCrdsAreEstablished } from '../../framework/kubernetes/installation.ts'
 import { CONTROLLER_MANAGER, machine } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
 import { GATEWAY_API_CRDS, needsGatewayApi } from '../../framework/upstream-files.ts'
@@ -136,6 +137,12 @@ async function placeControllers(start: () => Promise<unknown>): Promise<void> {
   await kubectl('uncordon', LOST)
 }
 
+/** Without its Lease, Kubernetes would mark all Pods of the node itself, 40 to 50 s after kubelet has stopped. */
+function renewLease(): Promise<unknown> {
+  const spec = { renewTime: new Date().toISOString().replace('Z', '000Z') }
+  return kube.patch(leases, { namespace: 'kube-node-lease', name: LOST }, { type: 'merge', body: { spec } })
+}
+
 async function loseNode(stillServing: readonly string[] = NOT_COVERED): Promise<void> {
   await stopControllerManager()
   await faults.inject('link-down', LOST)
@@ -162,6 +169,10 @@ describe('the back ends of routes', needsGatewayApi(), () => {
     await inApps('annotate', 'service', 'by-annotation', 'metallb.io/remove-endpoints=true')
     await inApps('annotate', 'service', 'exempt', 'metallb.io/remove-endpoints=false')
     await inApps('wait', '--for=condition=Ready', '--timeout=3m', 'pods', '--all')
+    // The tests compare slices with this state, so each must be complete: two for each Service, with both Pods.
+    const isComplete = ({ endpoints }: EndpointSliceResource) =>
+      endpoints?.filter(({ conditions }) => conditions?.serving).length === 2
+    await until(async () => (await slices()).filter(isComplete).length === 2 * all.length, 'complete slices')
     await servesOnly([...all, 'peers'])
     audit = new Audit()
   })
@@ -177,7 +188,7 @@ describe('the back ends of routes', needsGatewayApi(), () => {
     assert.doesNotMatch(await controllerLog(), new RegExp(kinds.join('|')))
     await apply(INGRESS_ROUTE_CRD)
     await kubectl('apply', '--server-side', '-f', GATEWAY_API_CRDS)
-    await kubectl('wait', '--for=condition=Established', 'crds', '--all')
+    await untilCrdsAreEstablished()
     await apply(ROUTES)
     for (const kind of kinds)
       await until(() => audit.timesOf('controller', `watch ${kind}`).length >= 2, `two watches of ${kind}`)
@@ -260,6 +271,8 @@ describe('the back ends of routes', needsGatewayApi(), () => {
     await apply([...FULL_NODE, 'large'].map(name => service(name)).join(''))
     // The test reports the status in place of kubelet, which would take minutes to start so many Pods.
     await faults.inject('kubelet-stopped', LOST)
+    const renewing = setInterval(renewLease, 5000)
+    t.after(() => clearInterval(renewing))
     const create = async (name: string, i: number) => {
       const { metadata } = await kube.create(pods, pod(name, LOST, [name, 'large']))
       const status = { phase: 'Running', podIP: `198.51.100.${i + 1}`, conditions: [{ type: 'Ready', status: 'True' }] }
@@ -274,7 +287,11 @@ describe('the back ends of routes', needsGatewayApi(), () => {
 
     const outage = new Audit()
     await loseNode()
-    const marks = outage.timesOf('controller', 'patch pods/status')
+    // The API server logs a request after it has answered.
+    const marks = await until(() => {
+      const times = outage.timesOf('controller', 'patch pods/status')
+      return times.length >= FULL_NODE.length + COVERED.length && times
+    }, 'the audit log to have each mark')
     const writes = outage.timesOf('controller', 'patch endpointslices')
     assert.equal(marks.length, FULL_NODE.length + COVERED.length)
     const lastMs = (times: number[]) => Math.max(...times) - Math.min(...marks)

@@ -18,7 +18,7 @@ import {
   shell,
 } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
-import { applyComponent } from '../../framework/kubernetes/installation.ts'
+import { applyComponent, untilCrdsAreEstablished } from '../../framework/kubernetes/installation.ts'
 import { machine, onAllMachines } from '../../framework/kubernetes/machine.ts'
 import { until } from '../../framework/until.ts'
 import { GATEWAY_API_CRDS, needsGatewayApi } from '../../framework/upstream-files.ts'
@@ -84,7 +84,7 @@ describe('behind Traefik', needsGatewayApi(), () => {
     await applyComponent('high-availability', 'speaker-priority')
     // The controller runs already, and has to notice these CRDs.
     await kubectl('apply', '--server-side', '-f', GATEWAY_API_CRDS)
-    await kubectl('wait', '--for=condition=Established', 'crds', '--all')
+    await untilCrdsAreEstablished()
     const crdsNoticed = sleep(CRD_POLL_MS)
     await apply(GATEWAY_CLASS + traefikYaml('traefik', { env, args: ['--providers.kubernetesGateway'] }))
     await configure(layer2Yaml('lan', '192.168.10.200/30'))

@@ -110,6 +110,12 @@ export async function untilConnectionsAreKept(namespace = NAMESPACE): Promise<vo
   await until(() => areKept().catch(() => false), 'the node agents to keep connections')
 }
 
+/** `kubectl wait` fails at once for a new CRD that has no conditions yet. */
+export async function untilCrdsAreEstablished(): Promise<void> {
+  const areEstablished = () => kubectl('wait', '--for=condition=Established', 'crds', '--all').catch(() => false)
+  await until(areEstablished, 'all CRDs to be established')
+}
+
 export async function imagesOf(component: string): Promise<string[]> {
   return (await podsOf(component)).map(({ spec }) => spec?.containers?.[0]?.image ?? '')
 }
