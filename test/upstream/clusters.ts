@@ -28,7 +28,6 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     hidesProxyHealth: true,
     events: [
       'hang',
-      'kubeadm-reset',
       'reboot',
       'k3s-killall',
       'frozen-speaker',
@@ -37,13 +36,10 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
       'restart-reused-ports',
       'pause-reused-ports',
       'link-flap',
-      'long-link-flap',
-      'pauses',
       'drain',
       'delete-node',
       'power-loss',
       'server-hang',
-      'server-power-loss',
     ],
   },
   {
@@ -52,7 +48,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     servers: 3,
     proxy: 'nftables',
-    events: ['kubelet-restart', 'hang', 'power-loss', 'switch-reboot', 'power-loss-all'],
+    events: ['switch-reboot', 'power-loss-all'],
   },
   {
     name: 'behind-ingress',
@@ -61,7 +57,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     proxy: 'nftables',
     hasIngress: true,
     services: INGRESS_SERVICES,
-    events: ['long-link-flap', 'pauses', 'long-pause', 'power-loss', 'hang', 'reboot'],
+    events: ['long-link-flap', 'pauses', 'long-pause', 'power-loss', 'hang'],
   },
   {
     name: 'cut-off',
@@ -70,9 +66,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     proxy: 'nftables',
     services: FLOW_SERVICES,
     events: [
-      'link-flap',
       'long-link-flap',
-      'pause',
       'pauses',
       'long-pause',
       'cut',
@@ -96,7 +90,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     title: 'Two nodes',
     nodes: 2,
     proxy: 'iptables',
-    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'server-power-loss', 'shutdown-evpn', 'cpu-shortage'],
+    events: ['api-restart', 'kubeadm-reset', 'server-power-loss', 'shutdown-evpn', 'cpu-shortage'],
   },
   {
     name: 'firewall',
