@@ -31,7 +31,9 @@ try {
   if (cluster.hidesProxyHealth) await onAllMachines(machine => machine.bindProxyHealth('127.0.0.1'))
   if (cluster.hasFirewall)
     await startUpstreamFirewall(plan, { memberlistPorts: MEMBERLIST_PORTS, controlPlane: plan.nodes[0]!.address })
-  if (cluster.hasIngress) await Promise.all(INSTALLATIONS.map(namespaceOf).map(requestCpuIn))
+  // `ha` stands for what the installer gives a cluster that has room, and its manifests have no CPU request.
+  for (const installation of INSTALLATIONS)
+    if (installation === 'ha' || cluster.hasIngress) await requestCpuIn(namespaceOf(installation))
   await experiment.start(cluster)
   for (const event of cluster.events) {
     const since = new Date()
