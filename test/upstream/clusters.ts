@@ -10,6 +10,11 @@ export interface ComparedCluster extends ClusterOptions {
   readonly hidesProxyHealth?: boolean
   /** The applications are behind Traefik. */
   readonly hasIngress?: boolean
+  /**
+   * The cluster's own programs can use up the machine, so all installations get the same CPU request. Otherwise the
+   * test would measure how they compete with each other, which they do in no real cluster.
+   */
+  readonly fillsMachine?: boolean
   /** Between nodes, only the ports that upstream needs are open. */
   readonly hasFirewall?: boolean
   /** `default` is upstream's manifest with our images. */
@@ -48,6 +53,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     servers: 3,
     proxy: 'nftables',
+    fillsMachine: true,
     events: ['switch-reboot', 'power-loss-all'],
   },
   {
@@ -56,6 +62,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     hasIngress: true,
+    fillsMachine: true,
     services: INGRESS_SERVICES,
     events: ['long-link-flap', 'pauses', 'long-pause', 'power-loss', 'hang'],
   },

@@ -43,6 +43,8 @@ const CASES: [name: string, upstream: Partial<Measurement>, ours: Partial<Measur
   ['a dead Pod that is used 6 s longer', withCluster(failing(24, 3)), withCluster(failing(30, 3)), /failed for 29/],
   ['a full outage of 3 s with policy Cluster', withCluster([]), withCluster(failing(3)), /30 new/],
   ['a reset where upstream keeps connections', KEPT, RESET, /5 open connections were reset/],
+  ['a reset while BGP sessions return', { ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp' }],
+  ['such a reset with `ha`', { ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp', installation: 'ha' }, /reset/],
   ['a hang where upstream resets', RESET, HUNG, /5 open connections hang/],
   ['a reset where upstream hangs', HUNG, RESET],
   ['more moved UDP flows', { lost: { 'UDP flows': 1 } }, { lost: { 'UDP flows': 9 } }],

@@ -16,7 +16,18 @@ export function reasonsOf(ours: Measurement, phase: Phase, result: EventResult):
   const upstream = phase.measurements.find(
     one => one.installation === 'upstream' && serviceTitleOf(one) === serviceTitleOf(ours),
   )!
-  return [...whyWorse(ours, upstream, stallsByChance(ours, phase, result)), ...brokenGuarantees(result, phase, ours)]
+  const differences = whyWorse(ours, upstream, stallsByChance(ours, phase, result))
+  const telling = differences.filter(({ figure }) => figure !== 'reset' || !resetsByChance(ours, result))
+  return [...telling, ...brokenGuarantees(result, phase, ours)]
+}
+
+/**
+ * After an outage of the switch, the router gets its sessions back one after another. A connection that repeats a
+ * segment in between reaches another node, which resets it unless nodes keep connections. That hits upstream in about
+ * half of the runs, and ours as often.
+ */
+function resetsByChance({ installation, protocol }: Measurement, { event }: EventResult): boolean {
+  return event === 'switch-reboot' && protocol === 'bgp' && installation === 'default'
 }
 
 /**
