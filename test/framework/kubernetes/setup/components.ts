@@ -6,6 +6,7 @@ import { createPki, issueUser, kubeconfig, type Pki } from '../../../../src/lab/
 import { type NodePlan, POD_CIDR, POD_CIDR6 } from '../../../../src/lab/index.ts'
 import { CONTAINER_PACKAGES, ETCD_3_5 } from '../../programs.ts'
 import type { Node } from './node.ts'
+import { MUTATING_POLICY_FLAGS } from './quick-probes.ts'
 
 export type ProxyMode = 'nftables' | 'iptables'
 
@@ -78,7 +79,7 @@ export class Components {
   /** It runs on a node, because it calls webhooks at the addresses of Services. */
   async startApiServer(
     node: Node,
-    { goawayChance = 0, hasNewerEtcd = false, alwaysPulls = false } = {},
+    { goawayChance = 0, hasNewerEtcd = false, alwaysPulls = false, hasQuickProbes = false } = {},
   ): Promise<void> {
     const accountKey = write(node, 'accounts.key', this.#accountKey.export({ type: 'pkcs1', format: 'pem' }))
     const client = await issueUser(this.#pki, 'kube-apiserver', ['system:masters'])
@@ -110,6 +111,7 @@ export class Components {
       'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
       'service-account-key-file': accountKey,
       'service-account-signing-key-file': accountKey,
+      ...(hasQuickProbes && MUTATING_POLICY_FLAGS),
     })
   }
 

@@ -17,6 +17,7 @@ import { removeCgroup, setFrozen } from './cgroups.ts'
 import { Components, type ProxyMode, startContainerd } from './components.ts'
 import { Node } from './node.ts'
 import { addOverlay, OVERLAY_MTU } from './overlay.ts'
+import { QUICK_PROBES } from './quick-probes.ts'
 
 export interface ClusterOptions {
   readonly name: string
@@ -31,6 +32,8 @@ export interface ClusterOptions {
   readonly goawayChance?: number
   /** The API server has the admission plugin AlwaysPullImages. */
   readonly alwaysPulls?: boolean
+  /** Pods are ready within a second of their programs. It is for scenarios whose subject is not a rollout's pace. */
+  readonly hasQuickProbes?: boolean
   /** etcd 3.5 in place of 3.4.16, whose reads can stall for 7 s after an election. */
   readonly hasNewerEtcd?: boolean
   /** Pods are connected by VXLAN, kube-proxy listens only on loopback, and kube-router enforces NetworkPolicies. */
@@ -75,6 +78,7 @@ export async function startCluster(options: ClusterOptions, archives: readonly s
   for (const node of nodes.slice(0, servers)) await components.startApiServer(node, options)
   await Promise.all(nodes.map(node => startRuntime(node, archives, isLikeK3s ? OVERLAY_MTU : undefined)))
   await kubectl('the API server to be ready', 'get', '--raw=/readyz')
+  if (options.hasQuickProbes) await must([...onClient(options), 'kubectl', 'create', '-f-'], { input: QUICK_PROBES })
   for (const node of nodes.slice(0, servers)) await components.startControllers(node)
   for (const node of nodes) await components.startKubelet(node)
   for (const node of nodes) {
