@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { type Access, Connection, KubeClient, loadAccess } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
-import { type PodResource, pods, services } from '../../../src/api/index.ts'
+import { namespaces, type PodResource, pods, services } from '../../../src/api/index.ts'
 import { Host, labDirectory, must, type Output, ownerOf, run } from '../../../src/lab/index.ts'
 import { urlOf } from '../traffic/url.ts'
 import { until } from '../until.ts'
@@ -15,6 +15,7 @@ if (process.env.TEST_CLUSTER === undefined) throw new Error('this test needs a c
 
 export const NAMESPACE = 'metallb-system'
 const SLOW_MS = 400_000
+const NOT_FOUND = 404
 
 export const plan = planOf(JSON.parse(process.env.TEST_CLUSTER))
 /** A folder for files, which is removed with the cluster. */
@@ -150,10 +151,45 @@ export async function globalObjects(): Promise<string[]> {
 /** Removes what an earlier scenario has left. */
 export async function emptyCluster(): Promise<void> {
   await kubectl('delete', 'daemonsets,services', '--namespace=default', '--field-selector=metadata.name!=kubernetes')
-  const left = await globalObjects()
-  if (left.length === 0) return
-  // Kubernetes would look at the namespace again only after half of the longest grace period.
+  if ((await globalObjects()).length === 0) return
+  // Discovery fails for a moment after a change of the CRDs, so it comes before their deletion.
+  const collections = await until(() => namespacedCollections().catch(() => undefined), 'the kinds of the API')
+  // The node agent removes its rules only if its DaemonSet is gone.
   await kubectl('delete', 'deployments,daemonsets,replicasets', '--all', '--wait=false')
   await kubectl('delete', 'pods', '--all', '--grace-period=1')
-  await kubectl('delete', '--ignore-not-found', ...left)
+  const others = async () => (await globalObjects()).filter(name => name !== `namespace/${NAMESPACE}`)
+  const left = await others()
+  // kubectl would wait for one object after another, at five requests a second.
+  if (left.length > 0) await kubectl('delete', '--ignore-not-found', '--wait=false', ...left)
+  await until(async () => (await others()).length === 0, "MetalLB's global objects to go")
+  const phase = await kubectl('get', 'namespace', NAMESPACE, '--ignore-not-found', '-o=jsonpath={.status.phase}')
+  if (phase === 'Active') await removeNamespace(collections)
+  else await kubectl('delete', 'namespace', NAMESPACE, '--ignore-not-found')
+}
+
+const NAMESPACE_PATH = `/api/v1/namespaces/${NAMESPACE}`
+
+/** The path of each kind in MetalLB's namespace. */
+async function namespacedCollections(): Promise<string[]> {
+  const table = await kubectl('api-resources', '--namespaced', '--verbs=deletecollection', '--no-headers')
+  return [...table.matchAll(/^(\S+) .*?(\S+) +true /gm)].map(([, plural, apiVersion]) =>
+    apiVersion === 'v1' ? `${NAMESPACE_PATH}/${plural}` : `/apis/${apiVersion}/namespaces/${NAMESPACE}/${plural}`,
+  )
+}
+
+/**
+ * Does the work of Kubernetes' namespace controller, which would first wait for 5 s. That controller leaves a namespace
+ * without a finalizer alone, so it cannot delete objects of the next installation either.
+ */
+async function removeNamespace(collections: readonly string[]): Promise<void> {
+  const send = async (method: 'PUT' | 'DELETE', path: string, body?: string) => {
+    const { status, text } = await kube.connection.request({ method, path, body })
+    assert.ok(status < 300 || status === NOT_FOUND, `${method} ${path}: ${text}`)
+  }
+  const namespace = await kube.get(namespaces, { name: NAMESPACE })
+  await send('PUT', `${NAMESPACE_PATH}/finalize`, JSON.stringify({ ...namespace, spec: {} }))
+  await send('DELETE', NAMESPACE_PATH) // From now on, it admits no new object.
+  await Promise.all(collections.map(path => send('DELETE', `${path}?gracePeriodSeconds=1`)))
+  await until(async () => (await kube.list(pods, { namespace: NAMESPACE })).length === 0, 'the last Pods to end')
+  await kubectl('delete', 'namespace', NAMESPACE, '--ignore-not-found')
 }
