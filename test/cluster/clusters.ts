@@ -15,6 +15,9 @@ export interface TestCluster extends ClusterOptions {
 /** The oldest Kubernetes that we test. kube-proxy's nftables mode is still alpha there. */
 const OLDEST = { kubernetes: '1.30', proxy: 'iptables' } as const
 
+/** The clusters `main`, `switch`, `last-release`, `deploy` and `package` show rollouts with the shipped probes. */
+const QUICK = { proxy: 'nftables', hasQuickProbes: true } as const
+
 function switchCluster(name: Row['cluster']): TestCluster {
   return { name, nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['deploy-switch'], rows: rowsOf(name) }
 }
@@ -131,7 +134,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout', 'test-command', 'backend-endpoints'] },
   { name: 'forecast', nodes: 3, proxy: 'nftables', scenarios: ['forecast'] },
   { name: 'records', nodes: 2, proxy: 'nftables', scenarios: ['only-images', 'service-records'] },
-  { name: 'release', nodes: 3, proxy: 'nftables', images: 'frr', scenarios: ['registry', 'audit-log'] },
+  { name: 'audit-log', nodes: 3, ...QUICK, images: 'frr', scenarios: ['audit-log'] },
   {
     name: 'modes',
     nodes: 2,

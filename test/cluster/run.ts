@@ -20,7 +20,7 @@ import {
   setUp,
   upstreamArchive,
 } from '../framework/kubernetes/setup/images.ts'
-import { publishReleases } from '../framework/kubernetes/setup/published.ts'
+import { publishRelease } from '../framework/kubernetes/setup/published.ts'
 import { cloneRelease, LAST_RELEASE } from '../framework/kubernetes/setup/releases.ts'
 import { runInCluster } from '../framework/kubernetes/setup/run-in-cluster.ts'
 import { onClient, planOf, removeCluster } from '../framework/kubernetes/setup/start.ts'
@@ -42,18 +42,9 @@ const { values, positionals: wanted } = parseArgs({
   },
   allowPositionals: true,
 })
-for (const name of wanted)
-  requireKnown(
-    'scenario',
-    name,
-    CLUSTERS.flatMap(({ scenarios }) => scenarios),
-  )
-if (values.cluster !== undefined)
-  requireKnown(
-    'cluster',
-    values.cluster,
-    CLUSTERS.map(({ name }) => name),
-  )
+const known = { scenario: CLUSTERS.flatMap(({ scenarios }) => scenarios), cluster: CLUSTERS.map(({ name }) => name) }
+for (const name of wanted) requireKnown('scenario', name, known.scenario)
+if (values.cluster !== undefined) requireKnown('cluster', values.cluster, known.cluster)
 if (values.row !== undefined) requireKnown('row', values.row, ROWS.map(nameOf))
 const clusters = candidates()
   .map(cluster => ({
@@ -70,9 +61,9 @@ else {
   if (kept !== undefined) explainKept(kept)
 }
 
-function requireKnown(kind: string, name: string, known: readonly string[]): void {
-  if (known.includes(name)) return
-  console.error(`metallb: there is no ${kind} '${name}', only ${[...new Set(known)].join(', ')}`)
+function requireKnown(kind: string, name: string, names: readonly string[]): void {
+  if (names.includes(name)) return
+  console.error(`metallb: there is no ${kind} '${name}', only ${[...new Set(names)].join(', ')}`)
   process.exit(2)
 }
 
@@ -87,7 +78,7 @@ function candidates(): readonly TestCluster[] {
 async function buildImages({ name, images, scenarios, rows = [], installations = [] }: TestCluster): Promise<string[]> {
   console.log(`metallb: building the images for the cluster '${name}'`)
   if (scenarios.includes('release-package')) {
-    await publishReleases(1)
+    await publishRelease()
     await cloneRelease(LAST_RELEASE)
     return [await busyboxArchive()]
   }
@@ -102,7 +93,6 @@ async function buildImages({ name, images, scenarios, rows = [], installations =
   if (scenarios.includes('last-release')) await cloneRelease(LAST_RELEASE)
   if (images === 'frr') archives.push(await frrArchive())
   if (images === 'upstream' && !needsUpstream().skip) archives.push(await upstreamArchive())
-  if (scenarios.includes('registry')) await publishReleases(2)
   return [...archives, ...ofUpstream]
 }
 

@@ -1,10 +1,11 @@
 /** What `npm run release` has made and printed, used by somebody who has no checkout. */
 import assert from 'node:assert/strict'
-import { cpSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, relative, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, pods } from '../../../src/api/index.ts'
 import { must, SERVICE_RANGE } from '../../../src/lab/index.ts'
+import { VERSION } from '../../../tools/manifests/version.ts'
 import {
   addressesOf,
   apply,
@@ -29,9 +30,8 @@ import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 import { withReleaseRegistry } from '../shared/release-registry.ts'
 import { prepareNodes } from './deploy-command.ts'
 
-const { port, releases } = readPublished()
-const release = releases[0]!
-const REGISTRY = `127.0.0.1:${port}/lb`
+const release = readPublished()
+const REGISTRY = `127.0.0.1:${release.port}/lb`
 const HOME = join(dir, 'user')
 /** The printed lines name the files by this path. */
 const FILES = relative(CLONE, release.folder)
@@ -63,7 +63,7 @@ async function containers(): Promise<Record<string, string[]>> {
   return Object.fromEntries(all.map(({ name, image, args = [] }) => [name, [image!, ...args.toSorted()]]))
 }
 
-/** Two controllers, and on each node a speaker and a node agent, are ready and have their images from there. */
+/** Two controllers, and on each node a speaker and a node agent, are ready and run this version from there. */
 async function assertRunsFrom(registry: string): Promise<void> {
   await rolledOut()
   const selector = 'app.kubernetes.io/name=metallb'
@@ -71,6 +71,8 @@ async function assertRunsFrom(registry: string): Promise<void> {
   const running = await kube.list(pods, { namespace, labelSelector: selector })
   const registries = running.map(({ spec }) => dirname(spec!.containers![0]!.image!))
   assert.deepEqual(registries, Array(2 + 2 * plan.nodes.length).fill(registry))
+  for (const { metadata } of running)
+    assert.ok((await kubectl('logs', metadata.name)).includes(`"version":"${VERSION}"`), metadata.name)
 }
 
 async function assertServiceAnswers(): Promise<void> {
@@ -84,11 +86,18 @@ before(async () => {
   await asUser(printedLine(release, 'npm'))
 })
 
+test('npm version has committed and tagged all that names the next version', async () => {
+  const { version } = JSON.parse(readFileSync(join(CLONE, 'package.json'), 'utf8'))
+  assert.notEqual(version, VERSION)
+  assert.equal(await shell(`git -C '${CLONE}' describe --dirty`), `v${version}`)
+  await shell(`cd '${CLONE}'; '${process.execPath}' tools/generate/manifests.ts --check`)
+})
+
 test("the package's manual leads to a Service and to a clean removal, while no registry runs", async () => {
   const guide = (await asUser('metallbctl docs install install-from-a-release'))
     .replace('https://example.com/metallb-ts', `./${FILES}`)
     .replace('metallb-images', `${FILES}/metallb-images`)
-    .replaceAll('VERSION', release.version)
+    .replaceAll('VERSION', VERSION)
     .replaceAll('192.168.1.240-250', `${SERVICE_RANGE} --yes`)
   const [fromRegistry = '', fromArchive = ''] = scriptsIn(guide)
   const [installPackage = ''] = fromRegistry.split('\nmetallbctl ')

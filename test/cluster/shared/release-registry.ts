@@ -1,4 +1,4 @@
-/** The registry of the releases that run.ts has made. */
+/** The registry of the release that run.ts has made. */
 import { after, before } from 'node:test'
 import { inside } from '../../../src/lab/index.ts'
 import { plan } from '../../framework/kubernetes/cluster.ts'

@@ -1,12 +1,13 @@
-/** Makes releases as their guide says. That needs npm and apt, so it cannot happen inside a cluster's network. */
+/** Makes a release as its guide says. That needs npm and apt, so it cannot happen inside a cluster's network. */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { must } from '../../../../src/lab/index.ts'
+import { VERSION } from '../../../../tools/manifests/version.ts'
 import { startRegistry } from '../../registry.ts'
 
 const DIR = resolve('build/published')
-const RECORD = join(DIR, 'releases.json')
-/** Where the releases were made. Their printed paths count from here. */
+const RECORD = join(DIR, 'release.json')
+/** Where the release was made. Its printed paths count from here. */
 export const CLONE = join(DIR, 'clone')
 /** The contents of the registry. */
 export const STORAGE = join(DIR, 'registry')
@@ -19,42 +20,35 @@ const AUTHOR = {
 }
 
 export interface PublishedRelease {
-  readonly version: string
+  /** The names of the images have this port, on the loopback address. */
+  readonly port: number
   /** The folder of its files. */
   readonly folder: string
   /** What `npm run release` has printed. */
   readonly output: string
 }
 
-export interface Published {
-  /** The names of the images have this port, on the loopback address. */
-  readonly port: number
-  /** The first has the version of this checkout. */
-  readonly releases: readonly PublishedRelease[]
-}
-
-export const readPublished = (): Published => JSON.parse(readFileSync(RECORD, 'utf8'))
+export const readPublished = (): PublishedRelease => JSON.parse(readFileSync(RECORD, 'utf8'))
 
 /** The command for this program that the release has printed. Its paths count from the clone. */
 export function printedLine({ output }: PublishedRelease, program: string): string {
   return output.match(new RegExp(`(?<=^  )${program} .*`, 'm'))![0]
 }
 
-export async function publishReleases(count: number): Promise<void> {
+/** Publishes the version of this checkout. Afterwards the clone has the next version. */
+export async function publishRelease(): Promise<void> {
   rmSync(DIR, { recursive: true, force: true })
   await cloneWorkingTree()
   const registry = await startRegistry(STORAGE)
   try {
-    const releases = [await release(registry.host)]
-    while (releases.length < count) {
-      await inClone('npm version patch')
-      releases.push(await release(registry.host))
-    }
-    const published: Published = { port: Number(registry.host.split(':')[1]), releases }
-    writeFileSync(RECORD, JSON.stringify(published))
+    const out = `build/${VERSION}`
+    const output = await inClone(`npm run release -- --registry ${registry.host}/lb --plain-http --out ${out}`)
+    const release: PublishedRelease = { port: Number(registry.host.split(':')[1]), folder: join(CLONE, out), output }
+    writeFileSync(RECORD, JSON.stringify(release))
   } finally {
     await registry.stop()
   }
+  await inClone('npm version patch')
 }
 
 /** Unlike `git clone`, this includes changes that are not committed. */
@@ -62,13 +56,6 @@ async function cloneWorkingTree(): Promise<void> {
   const files = (await must(['git', 'ls-files', '--cached', '--others', '--exclude-standard'])).trim().split('\n')
   for (const file of files.filter(existsSync)) cpSync(file, join(CLONE, file))
   await inClone('git init --quiet && git add --all && git commit --quiet --message=first')
-}
-
-async function release(host: string): Promise<PublishedRelease> {
-  const { version } = JSON.parse(readFileSync(join(CLONE, 'package.json'), 'utf8'))
-  const folder = join(CLONE, 'build', version)
-  const output = await inClone(`npm run release -- --registry ${host}/lb --plain-http --out build/${version}`)
-  return { version, folder, output }
 }
 
 function inClone(script: string): Promise<string> {
