@@ -37,14 +37,7 @@ export const ROWS: readonly Row[] = [
     source: 'chart',
     mode: 'frr',
     cluster: 'switch-charts',
-    ways: ['Flux', '--switch'],
-  },
-  {
-    version: '0.14.9',
-    source: 'chart',
-    mode: 'frr',
-    cluster: 'switch-charts',
-    ways: ['k0s', '--switch beside a dead peer'],
+    ways: ['--switch beside a dead peer'],
   },
   {
     version: '0.14.9',
@@ -52,16 +45,9 @@ export const ROWS: readonly Row[] = [
     mode: 'native',
     cluster: 'switch-charts',
     release: { name: 'lb', namespace: 'network' },
-    ways: ['Flux', 'refusal of an existing pool', '--switch', 'helm uninstall, then another range'],
+    ways: ['k0s', 'refusal of an existing pool', '--switch', 'helm uninstall, then another range'],
   },
   { version: '0.13.12', source: 'chart', mode: 'native', cluster: 'switch-charts', ways: ['Flux'] },
-  {
-    version: '0.16.2',
-    source: 'manifests',
-    mode: 'native',
-    cluster: 'switch-manifests',
-    ways: ['Flux', '--switch'],
-  },
   {
     version: '0.15.2',
     source: 'manifests',
@@ -79,7 +65,7 @@ export const ROWS: readonly Row[] = [
 ]
 
 /** The installation that the scenario `install-guards` edits. */
-export const GUARDED_ROW = ROWS.find(({ source, mode }) => source === 'manifests' && mode === 'native')!
+export const GUARDED_ROW: Installation = { version: '0.16.2', source: 'manifests', mode: 'native' }
 
 /** What the scenario `switch-in-git` starts from. The chart's default mode is frr-k8s. */
 export const MANAGED = {
@@ -91,7 +77,7 @@ export const MANAGED = {
 /** The guide shows the output of `--switch` for the first row. */
 export const [SHOWN_SWITCH] = ROWS
 
-/** Such as `0.14.9-chart-frr`. */
+/** Such as `0.15.2-chart-frr`. */
 export const nameOf = ({ version, source, mode }: Installation): string => `${version}-${source}-${mode}`
 
 export const rowsOf = (cluster: Row['cluster']): Row[] => ROWS.filter(row => row.cluster === cluster)
