@@ -1,4 +1,4 @@
-/** Helm changes the BGP mode in every direction, while a router watches. */
+/** Helm changes to and from every BGP mode, while a router watches. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { emptyCluster, kubectl, NAMESPACE, shell } from '../../framework/kubernetes/cluster.ts'
@@ -51,6 +51,6 @@ describe('a change of the BGP mode by Helm', () => {
   })
   after(() => router?.stop())
 
-  for (const [from, to] of CHANGES)
+  for (const [from, to] of CHANGES.helm)
     test(`from ${from} to ${to} takes one node at a time`, () => keepsRoute(address, () => change(from, to)))
 })

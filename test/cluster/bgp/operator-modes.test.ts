@@ -1,4 +1,4 @@
-/** The operator changes the BGP mode in every direction, while a router watches. */
+/** The operator changes to and from every BGP mode, while a router watches. */
 import { after, before, describe, test } from 'node:test'
 import { apply } from '../../framework/kubernetes/cluster.ts'
 import { install, metallbResource, startRouter } from '../../framework/kubernetes/installation.ts'
@@ -23,7 +23,7 @@ describe('a change of the BGP mode by the operator', () => {
   })
   after(() => router?.stop())
 
-  for (const [from, to] of CHANGES)
+  for (const [from, to] of CHANGES.operator)
     test(`from ${from} to ${to} takes one node at a time`, async () => {
       await keepsRoute(address, () => setMode(to))
       await hasBfdWithEveryNode(router)

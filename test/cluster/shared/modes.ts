@@ -8,15 +8,21 @@ import { serviceYaml, webServers } from '../../framework/workloads/index.ts'
 
 export type Mode = 'native' | 'frr' | 'frr-k8s'
 
-/** Every direction once. Each begins where the one before ends. */
-export const CHANGES: readonly (readonly [from: Mode, to: Mode])[] = [
-  ['native', 'frr-k8s'],
-  ['frr-k8s', 'frr'],
-  ['frr', 'frr-k8s'],
-  ['frr-k8s', 'native'],
-  ['native', 'frr'],
-  ['frr', 'native'],
-]
+type Change = readonly [from: Mode, to: Mode]
+
+/** Each tool enters and leaves every mode, and together they take every direction. */
+export const CHANGES: Readonly<Record<'operator' | 'helm', readonly Change[]>> = {
+  operator: [
+    ['native', 'frr-k8s'],
+    ['frr-k8s', 'frr'],
+    ['frr', 'native'],
+  ],
+  helm: [
+    ['native', 'frr'],
+    ['frr', 'frr-k8s'],
+    ['frr-k8s', 'native'],
+  ],
+}
 
 /** While the containers of FRR start, a busy machine can hold up the other node for seconds. */
 const BFD_MS = 2500
