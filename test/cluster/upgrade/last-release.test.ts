@@ -37,20 +37,14 @@ async function applyKustomization({ folder, tag }: Checkout): Promise<void> {
   await kubectl('apply', '-k', root)
 }
 
-async function applyFile(name: string, { folder, tag }: Checkout): Promise<void> {
+async function applyOperator({ folder, tag }: Checkout): Promise<void> {
   const rename = `s|${PLACEHOLDER_REGISTRY}/([a-z]+):[0-9.]+|${REGISTRY}/\\1:${tag}|`
-  await shell(`sed -E '${rename}' '${folder}/deploy/all-in-one/metallb-${name}.yaml' | kubectl apply -f -`)
+  await shell(`sed -E '${rename}' '${folder}/deploy/all-in-one/metallb-operator.yaml' | kubectl apply -f -`)
+  await apply(metallbResource())
+  await installedByOperator()
 }
 
-const WAYS: Readonly<Record<string, (checkout: Checkout) => Promise<void>>> = {
-  'a kustomization with high availability': applyKustomization,
-  'one file': checkout => applyFile('native', checkout),
-  'the operator': async checkout => {
-    await applyFile('operator', checkout)
-    await apply(metallbResource())
-    await installedByOperator()
-  },
-}
+const WAYS = { 'a kustomization with high availability': applyKustomization, 'the operator': applyOperator }
 
 describe(`an upgrade of ${LAST_RELEASE.version} moves no address and fails no request`, needs(LAST_RELEASE), () => {
   beforeEach(emptyCluster)

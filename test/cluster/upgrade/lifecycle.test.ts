@@ -1,6 +1,6 @@
 /**
- * The life of an installation with each tool: switch from upstream, upgrade and roll back under load, remove, install
- * on the empty cluster. All tags stand for the image of this checkout; releases.test.ts has the last release.
+ * The life of an installation with each tool: switch from upstream and go back under load, remove, install on the empty
+ * cluster. All tags stand for the image of this checkout.
  */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
@@ -19,24 +19,16 @@ interface Commands {
   readonly installUpstream: string
   /** Installs the tag of this version, over upstream or on an empty cluster. */
   readonly install: string
-  /** Installs the tag `next`. */
-  readonly upgrade: string
-  readonly rollBack: string
+  /** Installs the tag `next`, and this version again. helm-upgrade and service-records do it for the other tools. */
+  readonly next?: { readonly upgrade: string; readonly rollBack: string }
   readonly backToUpstream?: string
   readonly remove: string
-}
-
-function helmRelease(tag: string): string {
-  return `helm upgrade --install --create-namespace metallb deploy/helm/metallb --reset-then-reuse-values \
-    --set frrk8s.enabled=false,controller.image.tag=${tag},speaker.image.tag=${tag}`
 }
 
 const TOOLS: Readonly<Record<string, Commands>> = {
   kubectl: {
     installUpstream: 'kubectl apply -f "$UPSTREAM_MANIFEST"',
     install: 'kubectl apply -k deploy',
-    upgrade: `sed 's/:${VERSION}/:next/' deploy/all-in-one/metallb-native.yaml | kubectl apply -f -`,
-    rollBack: 'kubectl apply -k deploy',
     backToUpstream: `
       kubectl -n metallb-system patch deployment controller --patch '{"spec": {"replicas": 1}}'
       kubectl apply -f "$UPSTREAM_MANIFEST"`,
@@ -44,9 +36,8 @@ const TOOLS: Readonly<Record<string, Commands>> = {
   },
   Helm: {
     installUpstream: 'helm install --create-namespace metallb "$UPSTREAM_CHART"',
-    install: helmRelease(VERSION),
-    upgrade: helmRelease('next'),
-    rollBack: 'helm rollback metallb',
+    install: `helm upgrade --install --create-namespace metallb deploy/helm/metallb --reset-then-reuse-values \
+      --set frrk8s.enabled=false,controller.image.tag=${VERSION},speaker.image.tag=${VERSION}`,
     backToUpstream: 'helm rollback metallb 1',
     remove: removalScripts().helm,
   },
@@ -56,8 +47,10 @@ const TOOLS: Readonly<Record<string, Commands>> = {
       kubectl apply -k deploy/operator
       echo '${metallbResource()}' | kubectl apply -f -
       kubectl -n metallb-system wait --for=condition=Available metallb/metallb --timeout=5m`,
-    upgrade: `sed 's/:${VERSION}/:next/' deploy/all-in-one/metallb-operator.yaml | kubectl apply -f -`,
-    rollBack: 'kubectl apply -k deploy/operator',
+    next: {
+      upgrade: `sed 's/:${VERSION}/:next/' deploy/all-in-one/metallb-operator.yaml | kubectl apply -f -`,
+      rollBack: 'kubectl apply -k deploy/operator',
+    },
     remove: 'kubectl -n metallb-system delete metallb metallb; kubectl delete --ignore-not-found -k deploy/operator',
   },
 }
@@ -90,8 +83,10 @@ for (const [tool, commands] of Object.entries(TOOLS))
     })
 
     underLoad('the switch from upstream', commands.install, VERSION)
-    underLoad('an upgrade', commands.upgrade, 'next')
-    underLoad('a rollback', commands.rollBack, VERSION)
+    if (commands.next !== undefined) {
+      underLoad('an upgrade', commands.next.upgrade, 'next')
+      underLoad('a rollback', commands.next.rollBack, VERSION)
+    }
     if (commands.backToUpstream !== undefined) underLoad('the return to upstream', commands.backToUpstream, 'upstream')
 
     test(`the removal by ${tool} leaves nothing behind`, async () => {
