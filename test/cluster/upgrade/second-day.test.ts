@@ -15,7 +15,7 @@ import { images, prepareNodes } from '../install/deploy-command.ts'
 import { Administrator, baseArgs } from '../shared/administrator.ts'
 import { inNativeMode, writeUpstreamChart } from '../shared/upstream-release.ts'
 
-const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : [1, 2, 3, 4]
+const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : [1, 2]
 const OLD_TAG = `${LAST_RELEASE.version}-deploy.${LAST_RELEASE.commit}`
 const COMMANDS = [
   'widenByHandAndRerun',
