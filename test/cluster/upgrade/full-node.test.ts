@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
 import { CHART } from '../../framework/deploy/helm.ts'
-import { parseManifests } from '../../framework/deploy/manifests.ts'
 import { apply, emptyCluster, kubectl, NAMESPACE, rolledOut, shell } from '../../framework/kubernetes/cluster.ts'
 import { applyComponent, installedByOperator, metallbResource } from '../../framework/kubernetes/installation.ts'
 import { folderOf, LAST_RELEASE, needs } from '../../framework/kubernetes/setup/releases.ts'
@@ -54,14 +54,8 @@ for (const [tool, install] of Object.entries(INSTALLATIONS))
     assert.equal(await isFillerThere(), true)
   })
 
-test('an upgrade of manifests gives up the requests and classes of 0.9.0, and a rollback regains them', async () => {
-  const objects = parseManifests(readFileSync(MANIFESTS, 'utf8'))
-  for (const pod of objects.flatMap(({ spec }) => spec?.template?.spec ?? [])) {
-    const isController = pod.containers[0]!.name === 'controller'
-    Object.assign(pod, { priorityClassName: `metallb-system-${isController ? 'controller' : 'speaker'}` })
-    Object.assign(pod.containers[0]!, { resources: { requests: { cpu: '25m' } } })
-  }
-  const former = objects.map(object => JSON.stringify(object)).join('\n---\n')
+test("new manifests give up 0.9.0's requests, and a rollback regains them", needs(LAST_RELEASE), async () => {
+  const former = readFileSync(join(folderOf(LAST_RELEASE), MANIFESTS), 'utf8')
   await apply(former)
   await rolledOut()
   await fillNode()
