@@ -23,10 +23,7 @@ import { withJobLog } from '../shared/job-log.ts'
 
 const RANGE = '192.168.10.200-192.168.10.209'
 const WIDER = '192.168.10.200-192.168.10.219'
-const BASE = {
-  frrk8s: { enabled: false },
-  controller: { replicas: 1, readinessProbe: { initialDelaySeconds: 0, periodSeconds: 1 } },
-}
+const BASE = { frrk8s: { enabled: false }, controller: { replicas: 1 } }
 const PEER = {
   myASN: 4200000000,
   peerASN: 64513,

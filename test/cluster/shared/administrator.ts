@@ -29,17 +29,11 @@ const LOSS = /Service default\/web would lose its address.*acceptLoss=/s
 const AUTOMATIC = ['web', 'photos', 'chat']
 const CONSENT = /--set (acceptLoss=[\w-]+)/
 
-/** Few Pods, which are ready soon. */
-const SETTINGS = [
-  '--set=highAvailability=false,frrk8s.enabled=false,controller.replicas=1',
-  ...['controller', 'speaker'].map(
-    name => `--set=${name}.readinessProbe.initialDelaySeconds=0,${name}.readinessProbe.periodSeconds=1`,
-  ),
-]
+const FEW_PODS = '--set=highAvailability=false,frrk8s.enabled=false,controller.replicas=1'
 
 /** With the images as `npm run deploy` names them. */
 export function baseArgs(tag = contentTag()): string[] {
-  return [...SETTINGS, ...imageArgs({ registry: undefined, tag })]
+  return [FEW_PODS, ...imageArgs({ registry: undefined, tag })]
 }
 
 export class Administrator {
@@ -117,11 +111,11 @@ export class Administrator {
     this.#conflictFlags = []
     const { code, stderr } = await this.#helm('uninstall', '--wait')
     assert.equal(code, 0, stderr)
-    const refusal = await this.#upgrade(...SETTINGS, this.#wishFor([`${this.#unusedAddress()}/32`]))
+    const refusal = await this.#upgrade(FEW_PODS, this.#wishFor([`${this.#unusedAddress()}/32`]))
     assert.notEqual(refusal.code, 0)
     assert.match(refusal.stdout + refusal.stderr, LOSS)
     const ranges = [...this.#expected.values()].map(address => `${address}/32`)
-    await this.#succeeds(this.#upgrade(...SETTINGS, this.#wishFor(ranges)))
+    await this.#succeeds(this.#upgrade(FEW_PODS, this.#wishFor(ranges)))
   }
 
   /** If the last wish is not in effect, the administrator types it again, and does what the answer says. */
