@@ -3501,6 +3501,7 @@ spec:
       - UPDATE
       resources:
       - services/status
+      scope: '*'
     - apiGroups:
       - admissionregistration.k8s.io
       apiVersions:
@@ -3509,6 +3510,7 @@ spec:
       - UPDATE
       resources:
       - validatingwebhookconfigurations
+      scope: '*'
     - apiGroups:
       - apiextensions.k8s.io
       apiVersions:
@@ -3517,6 +3519,7 @@ spec:
       - UPDATE
       resources:
       - customresourcedefinitions
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''annotations'', ''generation'', ''managedFields''] || variables.new.metadata[?name]

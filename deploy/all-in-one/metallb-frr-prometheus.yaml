@@ -2488,6 +2488,7 @@ spec:
       - UPDATE
       resources:
       - services/status
+      scope: '*'
     - apiGroups:
       - admissionregistration.k8s.io
       apiVersions:
@@ -2496,6 +2497,7 @@ spec:
       - UPDATE
       resources:
       - validatingwebhookconfigurations
+      scope: '*'
     - apiGroups:
       - apiextensions.k8s.io
       apiVersions:
@@ -2504,6 +2506,7 @@ spec:
       - UPDATE
       resources:
       - customresourcedefinitions
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''annotations'', ''generation'', ''managedFields''] || variables.new.metadata[?name]

@@ -2576,6 +2576,7 @@ spec:
       - UPDATE
       resources:
       - services/status
+      scope: '*'
     - apiGroups:
       - admissionregistration.k8s.io
       apiVersions:
@@ -2584,6 +2585,7 @@ spec:
       - UPDATE
       resources:
       - validatingwebhookconfigurations
+      scope: '*'
     - apiGroups:
       - apiextensions.k8s.io
       apiVersions:
@@ -2592,6 +2594,7 @@ spec:
       - UPDATE
       resources:
       - customresourcedefinitions
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''annotations'', ''generation'', ''managedFields''] || variables.new.metadata[?name]
@@ -2646,6 +2649,7 @@ spec:
       - UPDATE
       resources:
       - pods/status
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]
@@ -2689,6 +2693,7 @@ spec:
       - UPDATE
       resources:
       - endpointslices
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''generation'', ''managedFields''] || variables.new.metadata[?name]

@@ -2445,6 +2445,7 @@ spec:
       - UPDATE
       resources:
       - services/status
+      scope: '*'
     - apiGroups:
       - admissionregistration.k8s.io
       apiVersions:
@@ -2453,6 +2454,7 @@ spec:
       - UPDATE
       resources:
       - validatingwebhookconfigurations
+      scope: '*'
     - apiGroups:
       - apiextensions.k8s.io
       apiVersions:
@@ -2461,6 +2463,7 @@ spec:
       - UPDATE
       resources:
       - customresourcedefinitions
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''annotations'', ''generation'', ''managedFields''] || variables.new.metadata[?name]

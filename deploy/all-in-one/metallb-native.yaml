@@ -2331,6 +2331,7 @@ spec:
       - UPDATE
       resources:
       - services/status
+      scope: '*'
     - apiGroups:
       - admissionregistration.k8s.io
       apiVersions:
@@ -2339,6 +2340,7 @@ spec:
       - UPDATE
       resources:
       - validatingwebhookconfigurations
+      scope: '*'
     - apiGroups:
       - apiextensions.k8s.io
       apiVersions:
@@ -2347,6 +2349,7 @@ spec:
       - UPDATE
       resources:
       - customresourcedefinitions
+      scope: '*'
   validations:
   - expression: '[variables.new.metadata, variables.old.metadata].all(fields, fields.all(name,
       name in [''annotations'', ''generation'', ''managedFields''] || variables.new.metadata[?name]

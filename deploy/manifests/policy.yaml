@@ -17,6 +17,7 @@ spec:
           - services/status
         operations:
           - UPDATE
+        scope: '*'
       - apiGroups:
           - admissionregistration.k8s.io
         apiVersions:
@@ -25,6 +26,7 @@ spec:
           - validatingwebhookconfigurations
         operations:
           - UPDATE
+        scope: '*'
       - apiGroups:
           - apiextensions.k8s.io
         apiVersions:
@@ -33,6 +35,7 @@ spec:
           - customresourcedefinitions
         operations:
           - UPDATE
+        scope: '*'
   matchConditions:
     - name: controller
       expression: request.userInfo.?username.orValue('').startsWith('system:serviceaccount:') && authorizer.group('admissionregistration.k8s.io').resource('validatingadmissionpolicies').name('metallb-system-controller').check('use').allowed() && !authorizer.group('admissionregistration.k8s.io').resource('validatingadmissionpolicies').check('use').allowed()

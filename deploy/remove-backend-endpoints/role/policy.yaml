@@ -17,6 +17,7 @@ spec:
           - endpointslices
         operations:
           - UPDATE
+        scope: '*'
   matchConditions:
     - name: controller
       expression: request.userInfo.?username.orValue('').startsWith('system:serviceaccount:') && authorizer.group('admissionregistration.k8s.io').resource('validatingadmissionpolicies').name('metallb-system-remove-backend-endpoints').check('use').allowed() && !authorizer.group('admissionregistration.k8s.io').resource('validatingadmissionpolicies').check('use').allowed()

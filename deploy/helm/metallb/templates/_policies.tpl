@@ -25,6 +25,7 @@ spec:
         apiVersions: ['*']
         resources: [{{ $resource }}]
         operations: [UPDATE]
+        scope: '*' # This is the default. Without it, each kubectl apply would patch the policy again.
       {{- end }}
   # The policy limits the accounts whose role names it, so it follows the binding into any namespace. Accounts that may
   # use all policies have a wildcard, and are not meant. The API server evaluates nothing else for other accounts, so a
