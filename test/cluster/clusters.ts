@@ -15,7 +15,7 @@ export interface TestCluster extends ClusterOptions {
 /** The oldest Kubernetes that we test. kube-proxy's nftables mode is still alpha there. */
 const OLDEST = { kubernetes: '1.30', proxy: 'iptables' } as const
 
-/** The clusters `main`, `switch`, `last-release`, `deploy` and `package` show rollouts with the shipped probes. */
+/** The clusters `main`, `switch`, `last-release` and `deploy` show rollouts with the shipped probes. */
 const QUICK = { proxy: 'nftables', hasQuickProbes: true } as const
 
 function switchCluster(name: Row['cluster']): TestCluster {
@@ -33,7 +33,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'last-release', nodes: 2, proxy: 'nftables', scenarios: ['last-release'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health', 'flaps'] },
   { name: 'iptables', nodes: 2, ...QUICK, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
-  { name: 'frr', nodes: 1, ...QUICK, images: 'frr', scenarios: ['frr', 'frr-k8s'] },
+  { name: 'frr', nodes: 1, ...QUICK, images: 'frr', scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   {
     name: 'k3s',
     nodes: 2,
@@ -53,7 +53,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   },
   { name: 'deploy-twice', nodes: 1, proxy: 'nftables', images: 'none', scenarios: ['deploy-twice'] },
   { name: 'deploy-plan', nodes: 1, ...QUICK, images: 'none', scenarios: ['deploy-plan'] },
-  { name: 'package', nodes: 2, proxy: 'nftables', images: 'none', scenarios: ['release-package'] },
+  { name: 'package', nodes: 2, ...QUICK, images: 'none', scenarios: ['release-package'] },
   {
     name: 'guards',
     nodes: 1,
@@ -84,7 +84,6 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'oldest', nodes: 3, ...OLDEST, scenarios: ['traffic', 'dead-node'] },
   { name: 'oldest-deploy', nodes: 3, ...OLDEST, images: 'none', scenarios: ['deploy-node-off'] },
   { name: 'install', nodes: 1, ...QUICK, scenarios: ['helm', 'install-guide'] },
-  { name: 'operator', nodes: 1, ...QUICK, images: 'frr', scenarios: ['operator', 'all-in-one'] },
   {
     name: 'connections',
     nodes: 3,
