@@ -23,8 +23,8 @@ export function reasonsOf(ours: Measurement, phase: Phase, result: EventResult):
 
 /**
  * After an outage of the switch, the router gets its sessions back one after another. A connection that repeats a
- * segment in between reaches another node, which resets it unless nodes keep connections. That hits upstream in about
- * half of the runs, and ours as often.
+ * segment in between reaches another node, which resets it unless nodes keep connections. A gap of 0.3 s has been
+ * enough to reset upstream's connections, so one run tells nothing. An overloaded machine widens our gap to seconds.
  */
 function resetsByChance({ installation, protocol }: Measurement, { event }: EventResult): boolean {
   return event === 'switch-reboot' && protocol === 'bgp' && installation === 'default'
