@@ -16,15 +16,15 @@ import { buildClusterScene, CONFIGURATION_FAULTS, DAEMON_FAULTS, SILENT_FAULTS }
 /** The daemons ask for up to a quarter more at random. */
 const LONGEST_WATCH_MS = TIMING.watchMs * 1.25
 
-async function hasNoWarningSince(time: Date): Promise<void> {
+/** Until the first pool exists, the controller says so. The first speaker dials the others before they listen. */
+const WHILE_STARTING = [/"event":"noPools"/, /ECONNREFUSED.*"msg":"partial join"/]
+
+async function hasNoWarningSince(time: Date, expected: readonly RegExp[] = []): Promise<void> {
   const log = await kubectl('logs', '--tail=-1', '--prefix', '--selector=app=metallb', `--since-time=${time.toJSON()}`)
   const lines = log.split('\n')
   assert.ok(lines.length > 10, log)
-  // Until the first pool exists, the installation is not complete, and the controller says so.
-  assert.deepEqual(
-    lines.filter(line => !/"level":"info"|"event":"noPools"/.test(line)),
-    [],
-  )
+  const warnings = lines.filter(line => !line.includes('"level":"info"') && !expected.some(one => one.test(line)))
+  assert.deepEqual(warnings, [])
 }
 
 describe('metallbctl diagnose', () => {
@@ -52,7 +52,7 @@ describe('metallbctl diagnose', () => {
   }
 
   test('nothing is wrong with healthy Services', areHealthy)
-  test('the daemons have started without a warning', () => hasNoWarningSince(startedAt))
+  test('the daemons have started without a warning', () => hasNoWarningSince(startedAt, WHILE_STARTING))
 
   testFaults(CONFIGURATION_FAULTS)
   test('nothing is wrong after the repairs of the configuration', async () => {
