@@ -41,7 +41,10 @@ export function reachableBytes(file: string, ignoredClasses: readonly string[]):
   const reached = new Set([0])
   for (const node of reached) {
     const type = nodeTypes[0][ofNode(node, 'type')]
-    if (type === 'code' || (type === 'object' && ignoredClasses.includes(strings[ofNode(node, 'name')]!))) continue
+    const name = strings[ofNode(node, 'name')]!
+    if (type === 'code' || (type === 'object' && ignoredClasses.includes(name))) continue
+    // V8's table of strings keeps none alive, but a snapshot does not mark its edges as weak.
+    if (type === 'synthetic' && name === '(Internalized strings)') continue
     bytes += ofNode(node, 'self_size')
     for (let index = 0; index < ofNode(node, 'edge_count'); index++) {
       const edge = firstEdges.get(node)! + index * edgeFields.length
