@@ -9,9 +9,10 @@ const ALLOWED = [
   ['', 'test/framework/'],
   // The fuzzer runs the targets of that suite for longer.
   ['tools/fuzz/', 'test/fuzz/'],
-  // It checks that every cluster has a part.
+  // Each cluster is a part, and the table's test checks that every scenario has a cluster.
   ['test/contract/repository/parts.test.ts', 'test/cluster/clusters.ts'],
-  ['test/contract/repository/parts.test.ts', 'test/upstream/clusters.ts'],
+  ['tools/test/parts.ts', 'test/cluster/clusters.ts'],
+  ['tools/test/parts.ts', 'test/upstream/clusters.ts'],
 ] as const
 
 function importsOf(file: string): string[] {
