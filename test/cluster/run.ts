@@ -87,7 +87,7 @@ async function buildImages({ name, images, scenarios, rows = [], installations =
   const ofUpstream = await archivesOf([...rows, ...installations])
   if (images === 'none') {
     // `npm run deploy` cannot download in the cluster's network, so it must find the images that were just built.
-    if (!(await areImagesCurrent([OWN]))) throw new Error(`the cluster '${name}' needs a checkout without changes`)
+    if (!areImagesCurrent([OWN])) throw new Error(`the cluster '${name}' needs a checkout without changes`)
     return [await busyboxArchive(), ...ofUpstream]
   }
   if (scenarios.includes('last-release')) await cloneRelease(LAST_RELEASE)

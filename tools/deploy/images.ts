@@ -15,12 +15,12 @@ export function checkoutImages(version: string, isPlainHttp: boolean): LocalImag
   return {
     ...images,
     async tagFor(architectures) {
-      if (await areImagesCurrent(architectures)) return images.tagFor(architectures)
+      if (areImagesCurrent(architectures)) return images.tagFor(architectures)
       await findEngine(architectures) // rejects if this machine cannot build
       return undefined
     },
     async prepare(architectures) {
-      if (!(await areImagesCurrent(architectures))) await buildImages(architectures)
+      if (!areImagesCurrent(architectures)) await buildImages(architectures)
       return images.prepare(architectures)
     },
   }

@@ -1,6 +1,6 @@
 /** Reads the images that `npm run image` has built. */
 import { OciLayout } from '../../src/adapters/install/index.ts'
-import { run } from '../../src/lab/index.ts'
+import { gitSucceeds } from '../git.ts'
 
 export const LAYOUT = 'build/images'
 const NOT_IN_IMAGES = [
@@ -15,12 +15,11 @@ const NOT_IN_IMAGES = [
 ]
 
 /** Images with uncommitted changes are never current: their label names no commit that git could compare. */
-export async function areImagesCurrent(architectures: readonly string[]): Promise<boolean> {
+export function areImagesCurrent(architectures: readonly string[]): boolean {
   const layout = new OciLayout(LAYOUT)
   if (!layout.exists()) return false
   const labels = architectures.map(architecture => layout.labelsOf('speaker', architecture))
   if (labels.includes(undefined)) return false
   const commit = labels[0]!['org.opencontainers.image.revision']!
-  const diff = ['git', 'diff', '--quiet', commit, '--', ...NOT_IN_IMAGES.map(path => `:!${path}`)]
-  return (await run(diff).catch(() => undefined))?.code === 0
+  return gitSucceeds('diff', '--quiet', commit, '--', ...NOT_IN_IMAGES.map(path => `:!${path}`))
 }

@@ -1,9 +1,8 @@
 /** Builds the bundles, and of them the images that the Dockerfile describes. */
-import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, rmSync } from 'node:fs'
 import { parseEnv } from 'node:util'
 import { buildInfo } from '../bundle/build-info.ts'
-import { CODE } from '../test/record.ts'
+import { CODE, git } from '../git.ts'
 import { readImages } from './dockerfile.ts'
 import { type Architecture, DEBIAN_STATUS, OS_RELEASE, type Progress, writeLayers } from './layers.ts'
 import { ImageLayout, type Layer } from './layout.ts'
@@ -61,9 +60,4 @@ export function revision(): { commit: string; seconds: number } {
     commit: git('status', '--porcelain', '--untracked-files=no', '--', CODE) === '' ? commit : `${commit}-dirty`,
     seconds: Number(process.env.SOURCE_DATE_EPOCH || git('log', '-1', '--format=%ct')),
   }
-}
-
-/** Empty where this is no clone, or git is missing. */
-function git(...args: string[]): string {
-  return spawnSync('git', args, { encoding: 'utf8' }).stdout?.trim() ?? ''
 }

@@ -1,6 +1,7 @@
 /** `npm run test:release`: runs the parts whose pass is missing, and keeps the record. */
+import { RECORD } from '../git.ts'
 import type { Part } from './parts.ts'
-import { hasCodeOf, lastCommit, RECORD, readRecord, whyMissing, writeRecord } from './record.ts'
+import { hasCodeOf, lastCommit, readRecord, whyMissing, writeRecord } from './record.ts'
 import { CLONE_LACKS } from './report.ts'
 import { type Result, runParts } from './run-parts.ts'
 import { refuse } from './selection.ts'

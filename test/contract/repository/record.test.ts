@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
-import { RECORD } from '../../../tools/test/record.ts'
+import { RECORD } from '../../../tools/git.ts'
 
 let folder = ''
 let cwd = ''

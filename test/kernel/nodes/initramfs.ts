@@ -14,7 +14,7 @@ const MODULES = [
 ]
 
 export async function buildImage({ architecture }: Platform): Promise<void> {
-  if (await areImagesCurrent([architecture])) return
+  if (areImagesCurrent([architecture])) return
   await must([process.execPath, 'tools/image/main.ts', `--arch=${architecture}`], { timeoutMs: 500_000 })
 }
 

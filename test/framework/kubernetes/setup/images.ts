@@ -31,7 +31,7 @@ exec /usr/lib/frr/watchfrr $(daemon_list)
 
 /** The images of this checkout and of these releases, and busybox. */
 export async function metallbArchive(releases: readonly Release[] = []): Promise<string> {
-  if (!(await areImagesCurrent([OWN]))) await must([process.execPath, 'tools/image/main.ts', `--arch=${OWN}`], SLOW)
+  if (!areImagesCurrent([OWN])) await must([process.execPath, 'tools/image/main.ts', `--arch=${OWN}`], SLOW)
   const layout = emptyFolder('metallb')
   cpSync(IMAGES, layout, { recursive: true })
   for (const daemon of DAEMONS) {

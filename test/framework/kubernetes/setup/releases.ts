@@ -1,9 +1,9 @@
 /** Our last release, built from this repository's history once and kept in build/releases. */
-import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { PREVIOUS_RELEASE } from '../../../../src/install/plan/difference/version.ts'
 import { must } from '../../../../src/lab/index.ts'
+import { gitSucceeds } from '../../../../tools/git.ts'
 import { OWN_ARCHITECTURE } from '../../../../tools/image/layers.ts'
 
 export interface Release {
@@ -33,7 +33,7 @@ const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--
 const INSTALL_MS = 400_000
 
 function isInClone({ commit }: Release): boolean {
-  return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`]).status === 0
+  return gitSucceeds('cat-file', '-e', `${commit}^{commit}`)
 }
 
 /** The options of a test that runs this release. */
