@@ -146,8 +146,13 @@ describe('avoiding dead nodes', () => {
       await faults.repairAll()
     }
     t.diagnostic(`ms until the last failure: ${JSON.stringify(times)}`)
-    for (const [what, ms] of Object.entries(times))
-      assert.ok(ms <= (what === 'API server' ? MAX_RECONNECT_MS : boundMs(`avoided-${fault}`)), `${what}: ${ms} ms`)
+    const avoidedMs = boundMs(`avoided-${fault}`)
+    const limits: Record<string, number> = {
+      'API server': MAX_RECONNECT_MS,
+      // These addresses have a port of UDP and no kept connections, so they stay until a pause is ruled out.
+      'layer 2, on the dead node': avoidedMs + (fault === 'crash' ? boundMs('pause-wait') : 0),
+    }
+    for (const [what, ms] of Object.entries(times)) assert.ok(ms <= (limits[what] ?? avoidedMs), `${what}: ${ms} ms`)
     for (const name of NODES) await until(() => hasNoRules(name), `the rules of ${name} to go`)
     await onAllMachines(machine => machine.startDaemons()) // a controller manager exits when it loses its Lease
   }
