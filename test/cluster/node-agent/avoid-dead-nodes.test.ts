@@ -213,6 +213,8 @@ describe('avoiding dead nodes', () => {
 
   test('with high availability, such a retired node is avoided as well', async t => {
     await applyComponent('high-availability')
+    // A speaker that was updated before its node agent has given up its addresses, and they do not fail back.
+    await kubectl('annotate', '--namespace=default', 'service/lan-1', 'metallb.io/preferred-node=node1')
     await retire(t)
   })
 })
