@@ -31,6 +31,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 3,
     proxy: 'nftables',
     hidesProxyHealth: true,
+    fillsMachine: true,
     events: [
       'hang',
       'reboot',
