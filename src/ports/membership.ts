@@ -112,6 +112,8 @@ export interface PeerFacts {
   readonly missed: number
   /** It hears other speakers, and each of them says that it does not hear this one. A change causes no event. */
   readonly isUnheard: boolean
+  /** When it last told the others that it is not dead, as they had thought. Monotonic. A change causes no event. */
+  readonly refutedMs: number
   /** It reaches exactly one other speaker. */
   readonly isPair: boolean
   readonly isAnotherActive: boolean

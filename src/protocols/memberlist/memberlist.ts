@@ -229,6 +229,10 @@ export class Memberlist {
     return this.#members.health
   }
 
+  get refutedMs(): number {
+    return this.#members.refutedMs
+  }
+
   failedProbes(): FailedProbe[] {
     return this.#prober.failedProbes()
   }

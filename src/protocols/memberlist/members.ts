@@ -40,6 +40,7 @@ export class Members {
   #incarnation = 0
   #leaving = false
   #health = 0
+  #refutedMs = -Infinity
 
   constructor(options: MembersOptions) {
     this.#options = options
@@ -60,6 +61,11 @@ export class Members {
    */
   get health(): number {
     return this.#health
+  }
+
+  /** When this node last refuted that it is suspect or dead. Monotonic. */
+  get refutedMs(): number {
+    return this.#refutedMs
   }
 
   get self(): Member {
@@ -285,6 +291,7 @@ export class Members {
   #refute(accused: number, msg: string): void {
     this.#options.log.warn({ msg: `memberlist: ${msg}` })
     this.#incarnation = Math.min(Math.max(this.#incarnation + 1, accused + 1), MAX_INCARNATION)
+    this.#refutedMs = this.#options.clock.monotonic()
     this.changeHealth(1)
     this.#store({ ...this.self, incarnation: this.#incarnation })
     this.#broadcastAlive()

@@ -1,6 +1,8 @@
 /** A node that wakes from a hang leaves its clients with the nodes that took over, for as long as that is safe. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { API_SERVER } from '../../framework/faults/kinds.ts'
+import { pause } from '../../framework/faults/short-faults.ts'
 import { check } from '../../framework/guarantees/index.ts'
 import { plainSetup, servicePlan } from '../setup.ts'
 import { simulate } from '../simulate.ts'
@@ -110,4 +112,19 @@ test('a minority that a waking speaker tells of a dead one stops within 2 s, and
   await ours.throughout(5000, () => !answers(ours))
   const upstream = await afterWaking(['node1', 'node2', 'node3', 'node4'])
   await upstream.throughout(30_000, () => answers(upstream))
+})
+
+test('a node that was paused announces nothing before it has the changes that it has missed', async () => {
+  const trial = await Trial.start(3, { services })
+  assert.ok(trial.used.includes('node1'))
+  const repairs = pause('node1', trial.nodes).map(({ kind, on, towards }) => trial.fault(kind, on, towards))
+  const deliver = trial.fault('partition', ['node1'], [API_SERVER])
+  await trial.world.run(4000)
+  for (const service of services) trial.terminatePod(service, 'node1')
+  await trial.world.run(2000)
+  for (const repair of repairs) repair()
+  // TCP waits a while before it repeats what was lost in the pause.
+  await trial.throughout(800, () => !trial.used.includes('node1'))
+  deliver()
+  await trial.throughout(10_000, () => !trial.used.includes('node1'))
 })

@@ -105,7 +105,7 @@ export interface State {
   readonly returningUntilMs?: number
   readonly api: Api
   readonly freshness: Freshness
-  /** When the input `verify watches` last reopened the watches. */
+  /** When it last reopened the watches only to rule out that they have missed a change. */
   readonly verifiedMs: number
   readonly routers: Routers
   readonly holdDown: HoldDown

@@ -12,7 +12,9 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   // changes only many seconds later.
   const hasLinkBack = observed.links.some(link => isBack(link, before))
   const hasRoutersBack = before.routers.at === 'lost' && !isolatesRouters(observed)
-  const verifies = input === 'verify watches' && observed.nowMs - before.verifiedMs >= DURATIONS.verifyWatches
+  const hasDoubt =
+    input === 'verify watches' || (input === 'reannounce this speaker' && hasStoodStill(before, observed))
+  const verifies = hasDoubt && observed.nowMs - before.verifiedMs >= DURATIONS.verifyWatches
   const reopens = verifies || hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
   const [start, startEffects] = nextStart(before, facts, input)
@@ -97,6 +99,14 @@ function hasFoundOthers({ contact }: State, { reach }: Facts): boolean {
   return (contact.at === 'none' && reach !== 'none') || (contact.at === 'few' && reach === 'most')
 }
 
+/**
+ * The others took this node for dead, and it has missed none of them. So it was paused, and may have lost packets
+ * without noticing a network fault.
+ */
+function hasStoodStill({ losses }: State, { refutedMs, nowMs }: Facts): boolean {
+  return nowMs - refutedMs < DURATIONS.oneLoss && nowMs - losses.sinceMs >= DURATIONS.oneLoss
+}
+
 /** Carrier is not enough: spanning tree may still block the switch port. */
 function isBack({ name, carrier, isSilent }: Facts['links'][number], { paused }: State): boolean {
   return paused.get(name) === Infinity && carrier && !isSilent
@@ -160,8 +170,8 @@ function nextRouters({ routers }: State, facts: Facts): Routers {
  * so at most once.
  */
 function nextReannouncement(
-  { reannouncement: waiting, losses }: State,
-  { nowMs, hasFoundAll, missed }: Facts,
+  { reannouncement: waiting, losses, verifiedMs }: State,
+  { nowMs, hasFoundAll, missed, areWatchesBehind }: Facts,
   input: Input,
 ): [State['reannouncement'], Effect[]] {
   const latestMs = waiting?.latestMs ?? nowMs + DURATIONS.announceAgainAtLatest
@@ -169,8 +179,9 @@ function nextReannouncement(
   const isRequested = input.startsWith('reannounce')
   if (!isRequested && (waiting === undefined || nowMs < waiting.dueMs)) return [waiting, []]
   const waitMs = missed > losses.earlier ? DURATIONS.announceAgainWhileMissing : DURATIONS.announceAgain
-  // Until it has found all nodes, this speaker may still hold their addresses.
-  if (nowMs < latestMs && (isRequested || !hasFoundAll))
+  // Until it has found all nodes and the changes that it may have missed, this speaker may still hold their addresses.
+  const isVerifying = areWatchesBehind && nowMs - verifiedMs < DURATIONS.catchUp
+  if (nowMs < latestMs && (isRequested || !hasFoundAll || isVerifying))
     return [{ dueMs: Math.min(nowMs + waitMs, latestMs), latestMs, isForAll }, []]
   return [undefined, isForAll ? ['ask others to announce', 'announce again'] : ['announce again']]
 }

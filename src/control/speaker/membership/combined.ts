@@ -277,6 +277,7 @@ export class CombinedMembership implements Membership, Task {
       ...this.observations(),
       discoveredOthers: memberlist.discoveredOthers,
       areProbesFailing: memberlist.health > 0,
+      refutedMs: memberlist.refutedMs,
       answeredMs: this.#pings.answeredMs,
       majority,
       nowMs: clock.monotonic(),

@@ -198,6 +198,10 @@ export class MemberlistMembership implements Task {
     return this.#list?.health ?? 0
   }
 
+  get refutedMs(): number | undefined {
+    return this.#list?.refutedMs
+  }
+
   failedProbes(): FailedProbe[] {
     return this.#list?.failedProbes() ?? []
   }

@@ -11,6 +11,7 @@ export const ALONE: PeerFacts = {
   reached: 0,
   missed: 0,
   isUnheard: false,
+  refutedMs: -Infinity,
   isPair: false,
   isAnotherActive: false,
   isAnotherStarting: false,
@@ -32,7 +33,7 @@ interface Judged {
 }
 
 export function peerFactsOf(
-  { self, own, listed, direct }: HealthSources,
+  { self, own, listed, direct, refutedMs = -Infinity }: HealthSources & Partial<Pick<PeerFacts, 'refutedMs'>>,
   { statuses, members, dead, lacksDiscovered, hasLostAny }: Judged,
 ): PeerFacts {
   const missed = new Set([...dead].filter(node => statuses.get(node) !== 'contradicted'))
@@ -61,6 +62,7 @@ export function peerFactsOf(
     reached: reached.length,
     missed: missed.size,
     isUnheard: reached.length > 0 && reached.every(node => direct.get(node)?.missesThisNode),
+    refutedMs,
     isPair: reached.length === 1,
     isAnotherActive: members.size > 1,
     isAnotherStarting: [...statuses.values()].includes('joining'),

@@ -28,6 +28,7 @@ export interface Known extends Observations, SilenceSources {
   /** How many other speakers have a Pod with an address. */
   readonly discoveredOthers?: number
   readonly areProbesFailing?: boolean
+  readonly refutedMs?: number | undefined
   readonly answeredMs?: ReadonlyMap<string, number>
   /** How long missing heartbeats count although memberlist still reaches the node. */
   readonly trustMs: number
