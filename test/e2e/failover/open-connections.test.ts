@@ -17,6 +17,7 @@ import { layer2Yaml, podYaml, serviceYaml } from '../../framework/workloads/inde
 
 /** After a shorter one, the owner calls its clients back. */
 const HANG_MS = 7000
+const CONNECTIONS = 100
 
 const MANIFEST = [
   layer2Yaml('lan', [SERVICE_RANGE, SERVICE_RANGE6]),
@@ -28,6 +29,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
   let lab: Lab
   let addresses: string[]
   let owner: string
+  let firstPort = 2000
 
   before(async () => {
     lab = await startLab({ name: 'open-connections' })
@@ -46,9 +48,18 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       addresses.map(address => `neigh flush to ${address}`),
     )
 
+  /**
+   * A node keeps the conntrack entry of a connection that has moved away. A later connection from the same port that
+   * moves to this node does not fit that entry, and stalls instead of being reset. The kernel would reuse some ports.
+   */
+  function openFromNewPorts(t: TestContext) {
+    firstPort += CONNECTIONS
+    return openBehindRouter(t, lab.plan, addresses, CONNECTIONS, firstPort)
+  }
+
   async function open(t: TestContext) {
     await ownerIsBack()
-    return openBehindRouter(t, lab.plan, addresses)
+    return openFromNewPorts(t)
   }
 
   async function routerUses(node: string): Promise<void> {
@@ -88,7 +99,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       'a move',
     )
     await hang
-    const connections = await openBehindRouter(t, lab.plan, addresses)
+    const connections = await openFromNewPorts(t)
     await lab.heal()
     await waitFor(() => lab.logs(`speaker-${owner}`).includes('quietReturn'), `${owner} to wake`)
     await noneBreaks(connections)
@@ -163,7 +174,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     const interim = await interimOwner()
     await lab.cut(owner)
     await routerUses(interim)
-    assert.deepEqual(await connections.count(), { alive: 0, broken: 100, hung: 0 })
+    assert.deepEqual(await connections.count(), { alive: 0, broken: CONNECTIONS, hung: 0 })
   })
 
   test('no speaker has reported a conflict', () => {

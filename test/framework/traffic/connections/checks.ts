@@ -6,8 +6,14 @@ import { OpenConnections } from './open-connections.ts'
 import { clientBehindRouter } from './router.ts'
 
 /** They are closed when the test ends. */
-export async function openBehindRouter(t: TestContext, plan: Plan, addresses: readonly string[], count?: number) {
-  const open = await OpenConnections.open(await clientBehindRouter(plan), addresses, count)
+export async function openBehindRouter(
+  t: TestContext,
+  plan: Plan,
+  addresses: readonly string[],
+  count?: number,
+  firstPort?: number,
+) {
+  const open = await OpenConnections.open(await clientBehindRouter(plan), addresses, count, firstPort)
   t.after(() => {
     open.close()
     t.diagnostic(`the slowest echo took ${open.longestDelayMs} ms`)
