@@ -133,9 +133,10 @@ describe('API servers that send GOAWAY', () => {
     await serveWhileHanging(t, (await soleConnection()).server)
   })
 
-  test('the controller has listed nothing again, and only asked for versions', () => {
+  // It reads pools and namespaces again after a broken watch, because a backup may have been restored meanwhile.
+  test('the controller has listed only pools and namespaces again, and else only asked for versions', () => {
     assert.deepEqual(
-      lists().filter(path => !/[?&]limit=1$/.test(path)),
+      lists().filter(path => !/[?&]limit=1$|\/(ipaddresspools|namespaces)\?/.test(path)),
       [],
     )
   })
