@@ -100,8 +100,8 @@ function hasFoundOthers({ contact }: State, { reach }: Facts): boolean {
 }
 
 /**
- * The others took this node for dead, and it has missed none of them. So it was paused, and may have lost packets
- * without noticing a network fault.
+ * The others have just taken this node for dead or suspect, and it has noticed no loss or return of theirs. So it was
+ * probably paused, and may have lost packets without noticing a network fault.
  */
 function hasStoodStill({ losses }: State, { refutedMs, nowMs }: Facts): boolean {
   return nowMs - refutedMs < DURATIONS.oneLoss && nowMs - losses.sinceMs >= DURATIONS.oneLoss
