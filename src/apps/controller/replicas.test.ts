@@ -9,7 +9,7 @@ import { selfSigned } from '../../adapters/http/index.ts'
 import { configurationStates, crds, leases, secrets, services } from '../../api/index.ts'
 import { startApiServer } from '../../lab/apiserver/index.ts'
 import { waitFor } from '../../lab/index.ts'
-import { NAMESPACE, startController } from '../../testing/controller/controller-process.ts'
+import { type DaemonProcess, NAMESPACE, startController } from '../../testing/controller/controller-process.ts'
 import { freePort } from '../../testing/network/free-port.ts'
 import { wrongClockEnv } from '../../testing/system/wrong-clock.ts'
 
@@ -85,16 +85,19 @@ test('the standby publishes its certificate too, and those of Pods that are gone
     kind: 'ConfigurationState',
     metadata: { namespace: NAMESPACE, name: 'controller', annotations: { [gone]: 'AA:BB' } },
   })
+  const controllers: DaemonProcess[] = []
   for (const pod of ['a', 'b']) {
     const flags = ['--webhook-mode=disabled', `--port=${await freePort()}`]
-    await startController(t, { kubeconfig: server.kubeconfig(), pod, flags })
+    controllers.push(await startController(t, { kubeconfig: server.kubeconfig(), pod, flags }))
   }
   const published = () => {
     const { annotations = {} } = server.objects.list(configurationStates)[0]!.metadata
     const names = Object.keys(annotations).filter(name => name.startsWith('certificate-sha256.metallb.io/'))
     return !names.includes(gone) && new Set(names.map(name => annotations[name])).size === 2
   }
-  await waitFor(published, 'the certificates of both controllers')
+  await waitFor(published, 'the certificates of both controllers').catch(error => {
+    assert.fail([error.message, ...controllers.map(controller => controller.log())].join('\n'))
+  })
 })
 
 test('writes that a busy API server refused are repeated later, with at most one log line', async t => {
