@@ -134,9 +134,14 @@ describe('API servers that send GOAWAY', () => {
   })
 
   // It reads pools and namespaces again after a broken watch, because a backup may have been restored meanwhile.
-  test('the controller has listed only pools and namespaces again, and else only asked for versions', () => {
+  // The cluster IP leads one new connection in three to the server that hangs. Several in a row can cost the controller
+  // its Lease, and it reads the Services whenever it becomes leader.
+  test('the controller has listed only pools and namespaces again, and Services if it lost its Lease', async () => {
+    const hasLostLease = (await kubectl('logs', 'deployment/controller')).includes('stopped leading')
+    const expected = hasLostLease ? /\/(ipaddresspools|namespaces|services)\?/ : /\/(ipaddresspools|namespaces)\?/
+    const asksForVersion = /[?&]limit=1$/
     assert.deepEqual(
-      lists().filter(path => !/[?&]limit=1$|\/(ipaddresspools|namespaces)\?/.test(path)),
+      lists().filter(path => !asksForVersion.test(path) && !expected.test(path)),
       [],
     )
   })
