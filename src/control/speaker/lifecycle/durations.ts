@@ -24,6 +24,8 @@ export const DURATIONS = {
    * The least time between two reopenings of watches that may be broken. Otherwise that shows only after up to 45 s.
    */
   verifyWatches: 5000,
+  /** The longest rest after reopened watches were slow to catch up. The API server may have been down instead. */
+  longestRest: 60_000,
   /** In an ordinary takeover, both the former owner and the new one have acted within this time. */
   takeover: 300,
   /** Another node may take over from a failed owner within this time. */
@@ -56,6 +58,9 @@ export const DURATIONS = {
   pollRouters: 100,
   pollWatches: 200,
 } as const
+
+/** A speaker rests this many times as long as its reopened watches took to catch up. */
+export const REST_FACTOR = 10
 
 /** Each further return doubles `--hold-down`, up to this factor. After that many quiet periods it is 1 again. */
 export const MAX_HOLD_FACTOR = 8

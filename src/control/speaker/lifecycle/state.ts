@@ -62,7 +62,7 @@ export interface Losses {
   readonly isMinority: boolean
 }
 
-export type Api = { readonly at: 'current' | 'lost' } | { readonly at: 'behind'; readonly sinceMs: number }
+export type Api = { readonly at: 'current' } | { readonly at: 'behind' | 'lost'; readonly sinceMs: number }
 
 /** Whether the node has lacked the API server for so long that others should announce in its place. */
 export interface Freshness {
@@ -107,6 +107,8 @@ export interface State {
   readonly freshness: Freshness
   /** When it last reopened the watches only to rule out that they have missed a change. */
   readonly verifiedMs: number
+  /** Until then, a pause does not reopen the watches. */
+  readonly restUntilMs: number
   readonly routers: Routers
   readonly holdDown: HoldDown
   readonly reannouncement?: { readonly dueMs: number; readonly latestMs: number; readonly isForAll: boolean }
@@ -121,6 +123,7 @@ export const INITIAL: State = {
   api: { at: 'current' },
   freshness: { isOutdated: false },
   verifiedMs: -Infinity,
+  restUntilMs: -Infinity,
   routers: { at: 'connected' },
   holdDown: { at: 'off', sinceMs: -Infinity, untilMs: -Infinity, factor: 1, interfaces: new Map() },
 }

@@ -1,5 +1,5 @@
 /** The lifecycle of a speaker as a function: state, facts and input in, state and effects out. */
-import { DURATIONS } from './durations.ts'
+import { DURATIONS, REST_FACTOR } from './durations.ts'
 import { nextHoldDown } from './hold-down.ts'
 import { isolatesLink, isolatesRouters, nextLosses } from './isolation.ts'
 import type { Api, Contact, Effect, Facts, Freshness, Input, Routers, State } from './state.ts'
@@ -12,8 +12,9 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   // changes only many seconds later.
   const hasLinkBack = observed.links.some(link => isBack(link, before))
   const hasRoutersBack = before.routers.at === 'lost' && !isolatesRouters(observed)
-  const hasDoubt =
-    input === 'verify watches' || (input === 'reannounce this speaker' && hasStoodStill(before, observed))
+  const restUntilMs = nextRest(before, observed)
+  const hasWoken = input === 'reannounce this speaker' && hasStoodStill(before, observed)
+  const hasDoubt = input === 'verify watches' || (hasWoken && observed.nowMs >= restUntilMs)
   const verifies = hasDoubt && observed.nowMs - before.verifiedMs >= DURATIONS.verifyWatches
   const reopens = verifies || hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
@@ -29,6 +30,7 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
     api,
     freshness: nextFreshness(before.freshness, api, facts),
     verifiedMs: verifies ? facts.nowMs : before.verifiedMs,
+    restUntilMs,
     routers: nextRouters(before, facts),
     holdDown: nextHoldDown(before, facts),
     reannouncement,
@@ -107,6 +109,16 @@ function hasStoodStill({ losses }: State, { refutedMs, nowMs }: Facts): boolean 
   return nowMs - refutedMs < DURATIONS.oneLoss && nowMs - losses.sinceMs >= DURATIONS.oneLoss
 }
 
+/**
+ * A node that is short of CPU time looks paused again and again, and reopening the watches makes it slower still. So it
+ * lets them catch up, and then rests in proportion to the time that this took.
+ */
+function nextRest({ api, verifiedMs, restUntilMs }: State, { nowMs }: Facts): number {
+  const isCatchingUp = api.at !== 'current' && api.sinceMs <= verifiedMs
+  if (!isCatchingUp) return restUntilMs
+  return nowMs + Math.min(REST_FACTOR * (nowMs - verifiedMs), DURATIONS.longestRest)
+}
+
 /** Carrier is not enough: spanning tree may still block the switch port. */
 function isBack({ name, carrier, isSilent }: Facts['links'][number], { paused }: State): boolean {
   return paused.get(name) === Infinity && carrier && !isSilent
@@ -147,7 +159,7 @@ function nextApi({ api, returningUntilMs }: State, { areWatchesBehind, nowMs }: 
   if (!areWatchesBehind) return { at: 'current' }
   if (api.at === 'current') return { at: 'behind', sinceMs: nowMs }
   const limitMs = returningUntilMs !== undefined ? DURATIONS.catchUp : DURATIONS.apiLost
-  return api.at === 'behind' && nowMs - api.sinceMs >= limitMs ? { at: 'lost' } : api
+  return api.at === 'behind' && nowMs - api.sinceMs >= limitMs ? { ...api, at: 'lost' } : api
 }
 
 /** An outdated node stays so when the others lose the API server too, because they still know more. */
