@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../../src/lab/index.ts'
+import { inside, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../../src/lab/index.ts'
 import { setTable } from '../../framework/faults/network.ts'
 import {
   addressesOf,
@@ -42,11 +42,11 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
 
   const ownerIsBack = () => waitFor(async () => (await lab.owner(addresses[0]!)) === owner, `${owner} to answer again`)
   const interimOwner = () => waitForSuccessor(lab, addresses[0]!, owner)
-  const flushRouter = () =>
-    ip(
-      lab.router.netns,
-      addresses.map(address => `neigh flush to ${address}`),
-    )
+
+  /** The command may fail, because `repeatResolution` may delete the same entry at that moment. */
+  async function flushRouter(): Promise<void> {
+    for (const address of addresses) await lab.router.exec(['ip', 'neigh', 'flush', 'to', address])
+  }
 
   /**
    * A node keeps the conntrack entry of a connection that has moved away. A later connection from the same port that
