@@ -40,8 +40,8 @@ export interface ResponderThread {
   readonly isRunning: boolean
   open(): void
   run(): void
-  /** Messages are dropped while the thread is not running. */
-  post(message: ToWorker): void
+  /** The thread gets none of the messages before all are queued. They are dropped while it is not running. */
+  post(...messages: ToWorker[]): void
   stop(): Promise<void>
 }
 
@@ -285,10 +285,15 @@ export class ResponderClient
     }
   }
 
-  /** The last part asks the thread to confirm the update. */
+  /**
+   * The parts are posted together, so that the thread announces all addresses before it repeats any. The last part asks
+   * it to confirm the update.
+   */
   #sendParts(parts: readonly TableChange[]): void {
-    for (const [place, change] of parts.entries())
-      this.#thread.post({ kind: 'change', change, id: place === parts.length - 1 ? this.#sent?.id : undefined })
+    const messages = parts.map(
+      (change): ToWorker => ({ kind: 'change', change, id: change === parts.at(-1) ? this.#sent?.id : undefined }),
+    )
+    this.#thread.post(...messages)
   }
 
   #receive(message: FromWorker): void {

@@ -72,7 +72,9 @@ export class Layer2Thread {
           isRunning: true,
           open: () => {},
           run: () => this.followLink(),
-          post: message => this.#soon(() => this.#handle(message)),
+          post: (...messages) => {
+            for (const message of messages) this.#soon(() => this.#handle(message))
+          },
           stop: async () => this.#responder.close(),
         }
       },

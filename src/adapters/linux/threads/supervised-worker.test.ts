@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { readSync } from 'node:fs'
 import { type TestContext, test } from 'node:test'
 import { MessageChannel } from 'node:worker_threads'
 import { whyNoLinux } from '../../../../test/framework/skip.ts'
@@ -40,7 +41,8 @@ function open(t: TestContext, source: string) {
   const { port1, port2 } = new MessageChannel()
   t.after(() => port1.close())
   let moves = true
-  const worker: SupervisedWorker<string, string> = new SupervisedWorker({
+  let wakeFd = -1
+  const worker: SupervisedWorker<string, unknown> = new SupervisedWorker({
     url: urlOf(source),
     name: 'test',
     op: 'test',
@@ -51,6 +53,7 @@ function open(t: TestContext, source: string) {
       const data = moves ? { ...supervision, port: port2 } : supervision
       const transfer = moves ? [port2] : undefined
       moves = false
+      wakeFd = supervision.wakeFd
       return { data, transfer }
     },
     started: () => note(`started ${worker.isRunning}`),
@@ -59,7 +62,7 @@ function open(t: TestContext, source: string) {
   })
   t.after(() => worker.stop())
   worker.open()
-  return { worker, clock, log, events, until, port: port1 }
+  return { worker, clock, log, events, until, port: port1, takeWakeUp: () => readSync(wakeFd, new Uint8Array(8)) }
 }
 
 test('a thread gets its data, exchanges messages, and ends on request', { skip }, async t => {
@@ -73,6 +76,22 @@ test('a thread gets its data, exchanges messages, and ends on request', { skip }
   await worker.stop(7)
   assert.deepEqual(events, ['started true', 'one', 'two', 'ended with 7'])
   assert.deepEqual([worker.isRunning, worker.isRestarting, clock.armed, log.lines], [false, false, 0, []])
+})
+
+test('messages that are posted together wake the thread once each, and only when all are queued', { skip }, t => {
+  const { worker, takeWakeUp } = open(t, THREAD)
+  worker.run()
+  const last = {
+    /** Runs while the message is copied to the thread. */
+    get text() {
+      assert.throws(takeWakeUp, { code: 'EAGAIN' })
+      return 'last'
+    },
+  }
+  worker.post('first', last)
+  takeWakeUp()
+  takeWakeUp()
+  assert.throws(takeWakeUp, { code: 'EAGAIN' })
 })
 
 test('a thread that dies at its start is restarted with growing delays, and its deaths are one lasting error', {

@@ -8,8 +8,6 @@ const FIRST_RESTART_MS = 100
 const MAX_RESTART_MS = 10_000
 /** After a thread has run this long, the next restart has the shortest delay again. */
 const STABLE_MS = 30_000
-/** The value written to the eventfd: any 64-bit number except 0. */
-const ONE = Uint8Array.of(1, 0, 0, 0, 0, 0, 0, 0)
 
 export interface SupervisedWorkerOptions<From> {
   /** The file that the thread runs. */
@@ -63,11 +61,14 @@ export class SupervisedWorker<From, To> {
     if (this.#wakeFd >= 0 && !this.isRunning && !this.isRestarting) this.#start()
   }
 
-  /** Messages are dropped while the thread is not running. `started` sends it everything that it needs. */
-  post(message: To): void {
+  /**
+   * Wakes the thread only when all messages are queued: on the same processor, a real-time thread keeps this one from
+   * posting the rest. Messages are dropped while the thread is not running. `started` sends it all that it needs.
+   */
+  post(...messages: To[]): void {
     if (this.#worker === undefined) return
-    this.#worker.postMessage(message)
-    this.#wake()
+    for (const message of messages) this.#worker.postMessage(message)
+    this.#wake(messages.length)
   }
 
   /** Writes `how` into the shared number. Resolves when the thread has ended. */
@@ -123,10 +124,11 @@ export class SupervisedWorker<From, To> {
 
   #end(how: number): void {
     Atomics.store(this.#stop, 0, how)
-    this.#wake()
+    this.#wake(1)
   }
 
-  #wake(): void {
-    write(this.#wakeFd, ONE, ONE.length)
+  #wake(times: number): void {
+    const count = new Uint8Array(BigUint64Array.of(BigInt(times)).buffer)
+    write(this.#wakeFd, count, count.length)
   }
 }
