@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
@@ -212,8 +212,10 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
 
   test('the responder works with the capability NET_RAW only', async () => {
     const only = ['--inh-caps', '+net_raw', '--ambient-caps', '+net_raw', '--bounding-set', '-all,+net_raw']
-    const nobody = ['setpriv', '--reuid', '65534', '--regid', '65534', '--clear-groups', ...only]
-    const node = await Node.start('d', { wrapper: nobody })
+    // Without further capabilities, other users may be unable to read the sources.
+    const owner = String(statSync(import.meta.filename).uid)
+    const node = await Node.start('d', { wrapper: ['setpriv', '--reuid', owner, '--clear-groups', ...only] })
+    assert.match(readFileSync(`/proc/${node.child.pid}/status`, 'utf8'), /^CapEff:\s+0+2000$/m, 'NET_RAW is bit 13')
     await node.update(['10.77.0.231', 'all'])
     assert.equal(await client.resolve('10.77.0.231'), node.mac())
     const from = node.lines.length
