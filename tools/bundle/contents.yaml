@@ -204,7 +204,6 @@ return-path:
   - adapters/linux/ping
   - adapters/linux/return-path
   - adapters/linux/sockets
-  - adapters/linux/threads
   - adapters/log
   - adapters/metrics
   - adapters/system
