@@ -19,7 +19,7 @@ const DAEMONS = [
 ] as const
 type Daemon = (typeof DAEMONS)[number]
 
-/** The speakers probe these ports of kubelet and kube-proxy. */
+/** Other nodes probe these ports of kubelet and kube-proxy, by IPv4 and by IPv6, when this one is silent. */
 const HEALTH_PORTS = [10250, 10256]
 const MANAGEMENT_MAC = '02:ee:00:00:00:02'
 /** The node's own address goes to the virtual machine. A bridge would not pass on frames for that of its port. */
@@ -45,7 +45,7 @@ export class GuestNode {
     for (const daemon of DAEMONS) starts.push(startCommand(daemon, [...entryPoint, ...(await this.#stop(daemon))]))
     await this.#boot()
     await this.sh(...networkCommands(this.#node, this.#lab.plan))
-    await this.sh('touch /run/healthz', ...HEALTH_PORTS.map(port => `httpd -p 0.0.0.0:${port} -h /run`))
+    await this.sh('touch /run/healthz', ...HEALTH_PORTS.map(port => `httpd -p ${port} -h /run`))
     await this.sh(...starts)
     for (const { name, probePort } of DAEMONS) {
       // Each query takes processor time from the daemon that starts.
