@@ -103,9 +103,6 @@ export const write: (fd: number, buffer: Uint8Array, length: number) => number =
   'int write(int fd, const void *buffer, size_t length)',
 )
 
-/** 0 if there is no such interface. */
-export const interfaceIndex: (name: string) => number = libc.func('unsigned int if_nametoindex(const char *name)')
-
 /** The error of the last call in this thread. */
 export const errno = (): number => koffi.errno()
 

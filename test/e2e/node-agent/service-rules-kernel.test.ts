@@ -5,9 +5,9 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { after, before, beforeEach, describe, test } from 'node:test'
 import { LinuxAvoidance } from '../../../src/adapters/linux/avoid-dead-nodes/index.ts'
-import { interfaceIndex } from '../../../src/adapters/linux/ffi.ts'
 import { InterfaceList } from '../../../src/adapters/linux/index.ts'
 import { LinuxPassing } from '../../../src/adapters/linux/keep-connections/index.ts'
+import { interfaceIndex } from '../../../src/adapters/linux/netlink/route-query.ts'
 import { joinLogGroup } from '../../../src/adapters/linux/nftables/log-group.ts'
 import { LinuxPing } from '../../../src/adapters/linux/ping/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
@@ -148,7 +148,7 @@ describe("the node agent's rules for Services", {
       const events: string[] = []
       const kernel = new LinuxPassing(port)
       t.after(kernel.watch(event => events.push(event)))
-      const index = interfaceIndex('eth1')
+      const index = interfaceIndex('eth1')!
       const addresses = Object.values(SERVICE).map(text => parseAddress(text)!)
       const routes = [{ index, address: addresses[0]!, first: parseAddress('10.0.1.77')! }]
       kernel.install({ addresses, links: [index], routes, resetsUnknown: true })

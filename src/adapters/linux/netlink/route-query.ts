@@ -211,6 +211,14 @@ export function queryKernel<T>(read: (query: RouteQuery) => T): T | undefined {
   }
 }
 
+/**
+ * Undefined if there is no such interface. For an unknown name, if_nametoindex(3) would make a process with NET_ADMIN
+ * wait while the kernel runs the node's modprobe.
+ */
+export function interfaceIndex(name: string): number | undefined {
+  return queryKernel(query => query.link(name).index)
+}
+
 function readUint32(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0, LITTLE)
 }

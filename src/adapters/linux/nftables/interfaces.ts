@@ -2,8 +2,7 @@
  * Rules and sets have the names of interfaces, and not their indexes. Administrators save their firewall with
  * `nft list ruleset`, and `nft` refuses the whole file if it cannot find the index of an interface, as at boot.
  */
-import { interfaceIndex } from '../ffi.ts'
-import { queryKernel } from '../netlink/route-query.ts'
+import { interfaceIndex, queryKernel } from '../netlink/route-query.ts'
 import { compare, load, NFT_META_IIFNAME, type Statement } from './expressions.ts'
 import { type Element, type NftTable, TYPES } from './table.ts'
 
@@ -35,7 +34,7 @@ export function decodeInterfaces(elements: readonly Element[]): InterfaceElement
   const indexOf = cached(interfaceIndex)
   return elements.flatMap(({ key, value }) => {
     const index = indexOf(Buffer.from(key.subarray(0, key.indexOf(0))).toString())
-    return index === 0 ? [] : { index, restOfKey: key.subarray(NAME_BYTES), value }
+    return index === undefined ? [] : { index, restOfKey: key.subarray(NAME_BYTES), value }
   })
 }
 
