@@ -24,6 +24,12 @@ const HEALTH_PORTS = [10250, 10256]
 const MANAGEMENT_MAC = '02:ee:00:00:00:02'
 /** The node's own address goes to the virtual machine. A bridge would not pass on frames for that of its port. */
 const BRIDGE_PORT_MAC = '02:ee:00:00:00:01'
+/** The kernel runs this script in place of modprobe. */
+const RECORD_MODULE_REQUESTS = [
+  `printf '%s\\n' '#!/bin/dash' 'echo "$*" >>/run/modules' 'exec /sbin/modprobe "$@"' >/run/modprobe`,
+  'chmod +x /run/modprobe',
+  'sysctl -qw kernel.modprobe=/run/modprobe',
+]
 
 export class GuestNode {
   readonly #lab: Lab
@@ -46,7 +52,7 @@ export class GuestNode {
     await this.#boot()
     await this.sh(...networkCommands(this.#node, this.#lab.plan))
     await this.sh('touch /run/healthz', ...HEALTH_PORTS.map(port => `httpd -p ${port} -h /run`))
-    await this.sh(...starts)
+    await this.sh(...RECORD_MODULE_REQUESTS, ...starts)
     for (const { name, probePort } of DAEMONS) {
       // Each query takes processor time from the daemon that starts.
       const query = `sleep 1; wget -qO- 127.0.0.1:${probePort}/readyz || true`
@@ -69,6 +75,11 @@ export class GuestNode {
   /** The names of the events that the speaker has logged. The console is too slow for its whole log. */
   speakerEvents(): Promise<string> {
     return this.sh(`grep -o '"event":"[^"]*"' /run/speaker.log`)
+  }
+
+  /** The arguments with which the kernel has run modprobe since the daemons were started. */
+  moduleRequests(): Promise<string> {
+    return this.sh('sort -u /run/modules')
   }
 
   close(): void {

@@ -45,8 +45,7 @@ export function testGuestNode(name: string, platform: Platform): void {
     const step = (name: string, check: (t: TestContext) => Promise<void>) =>
       t.test(name, async t => {
         await check(t).catch(async error => {
-          t.diagnostic(await guest.logs())
-          throw error
+          throw new Error(`${error.message}\n${await guest.logs()}`, { cause: error })
         })
       })
 
@@ -54,6 +53,12 @@ export function testGuestNode(name: string, platform: Platform): void {
       const { release, pageKiB } = platform.expected
       assert.match(await guest.sh('uname -rm'), release)
       assert.match(await guest.sh('grep -m1 KernelPageSize /proc/self/smaps'), new RegExp(` ${pageKiB} kB`))
+    })
+
+    await step('the search for the interfaces of CNIs does not make the kernel run modprobe', async () => {
+      const requests = await guest.moduleRequests()
+      assert.match(requests, /nft-expr-/) // the rules need these modules, so the recording works
+      assert.doesNotMatch(requests, /netdev-/)
     })
 
     await step('it answers ARP and NDP, and a client gets its pages', async () => {

@@ -26,6 +26,7 @@ export class VirtualMachine {
     const qemu = qemuCommand(platform.qemu, {
       machine: platform.machine,
       cpu: platform.cpu,
+      smp: '2', // on a slow host, the speaker alone takes over half of an emulated processor
       m: '1500M',
       netdev: links.map(({ tap }) => `tap,id=${tap},ifname=${tap},script=no,downscript=no`),
       device: links.map(({ tap, mac }) => `virtio-net-pci,netdev=${tap},mac=${mac},romfile=`),
