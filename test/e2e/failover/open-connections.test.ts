@@ -178,6 +178,8 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
   })
 
   test('no speaker has reported a conflict', () => {
-    for (const { name } of lab.plan.nodes) assert.doesNotMatch(lab.logs(`speaker-${name}`), /addressConflict/)
+    const lines = lab.plan.nodes.flatMap(({ name }) => lab.logs(`speaker-${name}`).split('\n'))
+    const conflicts = lines.filter(line => line.includes('addressConflict'))
+    assert.deepEqual(conflicts, [])
   })
 })

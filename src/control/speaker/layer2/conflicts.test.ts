@@ -8,6 +8,7 @@ import {
   type FakeClaims,
   type FakeInterfaces,
   FakeLifecycle,
+  type FakeMembership,
   type FakeWatches,
 } from '../../../testing/speaker/fake-speaker.ts'
 import { startLayer2 } from '../../../testing/speaker/layer2-setup.ts'
@@ -34,6 +35,7 @@ let log: FakeLog
 let watches: FakeWatches
 let lifecycle: FakeLifecycle
 let interfaces: FakeInterfaces
+let membership: FakeMembership
 let stop: () => void
 /** How often all speakers were asked to announce again. */
 let requests: number
@@ -48,7 +50,7 @@ beforeEach(() => {
     lifecycle.announceAgain.notify()
   }
   const setup = startLayer2({ lifecycle })
-  ;({ clock, responder: claims, layer2, recorder, metrics, log, watches, interfaces, stop } = setup)
+  ;({ clock, responder: claims, layer2, recorder, metrics, log, watches, interfaces, membership, stop } = setup)
   for (const name of ['web', 'dns']) setup.kube.put(services, { metadata: { name, namespace: 'default' } })
 })
 
@@ -158,6 +160,37 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
   clock.advance(TAKEOVER_MS)
   assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
   assert.deepEqual(claims.reannounced, [VIP])
+})
+
+test('a claim by a speaker is not reported if its MAC is unknown by the end of the takeover, as in a restart', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear(VIP, 1, SPEAKER)
+  membership.speakerOf = () => undefined
+  clock.advance(TAKEOVER_MS)
+  assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
+  assert.deepEqual(claims.reannounced, [VIP])
+})
+
+test('a host that goes on claiming an address after its speaker is forgotten is reported', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear(VIP, 1, SPEAKER)
+  clock.advance(TAKEOVER_MS)
+  membership.speakerOf = () => undefined
+  hear(VIP, 1, SPEAKER)
+  clock.advance(REPEAT_MS)
+  assert.equal(detected(), 1)
+})
+
+test('a claim is not reported if its MAC turns out to be that of a speaker before the takeover ends', t => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  const unknown = t.mock.method(membership, 'speakerOf', () => undefined)
+  hear(VIP, 1, SPEAKER)
+  unknown.mock.restore()
+  clock.advance(TAKEOVER_MS)
+  assert.deepEqual([recorder.events, detected()], [[], undefined])
 })
 
 for (const [isCutOff, name, defended] of [

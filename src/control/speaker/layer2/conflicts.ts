@@ -58,6 +58,8 @@ const MAX_CLAIMANTS = 16
 interface Conflict {
   /** The latest claim, with the count of all since the last report. */
   claim: AddressClaim
+  /** The speaker that had the MAC at the time of the latest claim. */
+  heardFrom: string | undefined
   /** First waits for a possible takeover, then for the next report. */
   timer: Timer
   /** The claim came from another speaker, and this one kept the address for longer than a takeover lasts. */
@@ -120,9 +122,9 @@ export class ConflictWatch implements Task {
    * so it must not wait for `REPEAT_MS`.
    */
   #restartConflictsWithSpeakers(): void {
-    const { membership, clock } = this.#options
+    const { clock } = this.#options
     for (const [key, conflict] of this.#conflicts) {
-      if (membership.speakerOf?.(conflict.claim.mac) === undefined) continue
+      if (this.#speakerOf(conflict) === undefined) continue
       conflict.claim = { ...conflict.claim, count: 0 }
       conflict.timer.cancel()
       conflict.timer = clock.after(TAKEOVER_MS, () => this.#timeout(key))
@@ -184,14 +186,16 @@ export class ConflictWatch implements Task {
     const heldMs = this.announcedForMs(claim.ip)
     if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
     if (this.#showsOwnFault(claim)) return
-    const { clients, clock } = this.#options
-    if (!this.#mayBeSpeaker(claim)) clients.send(this.#servicesOf(claim.ip), { kind: 'host claimed', mac: claim.mac })
+    const { membership, clients, clock } = this.#options
+    const heardFrom = membership.speakerOf?.(claim.mac)
+    if (heardFrom === undefined && !this.#hasMemberWithoutMacs())
+      clients.send(this.#servicesOf(claim.ip), { kind: 'host claimed', mac: claim.mac })
     const key = `${claim.ip} ${claim.mac}`
     const known = this.#conflicts.get(key)
-    if (known !== undefined) this.#renew(known, claim)
+    if (known !== undefined) this.#renew(known, claim, heardFrom)
     else if (this.#conflicts.size < MAX_CONFLICTS) {
       const timer = clock.after(TAKEOVER_MS, () => this.#timeout(key))
-      this.#conflicts.set(key, { claim, claimedMs: clock.monotonic(), timer })
+      this.#conflicts.set(key, { claim, heardFrom, claimedMs: clock.monotonic(), timer })
     }
   }
 
@@ -199,12 +203,13 @@ export class ConflictWatch implements Task {
    * A speaker that hears nothing takes this one for dead, and repeats its claims at growing intervals. It may not hear
    * the clients either, so each such repetition is reported at once.
    */
-  #renew(conflict: Conflict, claim: AddressClaim): void {
+  #renew(conflict: Conflict, claim: AddressClaim, heardFrom: string | undefined): void {
     const { clock, watches } = this.#options
     const nowMs = clock.monotonic()
     const { claimedMs, firstReportMs = -Infinity, isContested } = conflict
     const isRepetition = nowMs - claimedMs >= TAKEOVER_MS && nowMs - firstReportMs <= DURATIONS.series
     conflict.claim = { ...claim, count: conflict.claim.count + claim.count }
+    conflict.heardFrom = heardFrom
     conflict.claimedMs = nowMs
     if (isContested && isRepetition && !watches.isBehind()) this.#reportRival(conflict)
   }
@@ -213,12 +218,12 @@ export class ConflictWatch implements Task {
   #timeout(key: string): void {
     const conflict = this.#conflicts.get(key)!
     const { claim } = conflict
-    if (claim.count === 0 || this.#isFromHang(claim)) {
+    const speaker = this.#speakerOf(conflict)
+    if (claim.count === 0 || (speaker !== undefined && this.#isFromHang(claim.ip, speaker))) {
       this.#conflicts.delete(key)
       return
     }
     const { membership, watches, clock } = this.#options
-    const speaker = membership.speakerOf?.(claim.mac)
     conflict.isContested = speaker !== undefined
     // The other speaker may have newer objects and be right. So this one defends the address only when its own watches
     // have caught up.
@@ -228,26 +233,31 @@ export class ConflictWatch implements Task {
     conflict.claim = { ...claim, count: 0 }
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
     if (speaker === undefined) this.#report(claim)
-    if (this.#mayBeSpeaker(claim)) this.#reportRival(conflict)
+    if (speaker !== undefined || this.#hasMemberWithoutMacs()) this.#reportRival(conflict)
   }
 
-  #isFromHang({ ip, mac }: AddressClaim): boolean {
-    const { membership, clients } = this.#options
-    const speaker = membership.speakerOf?.(mac)
-    return speaker !== undefined && this.#servicesOf(ip).every(service => clients.expectsClaim(service, speaker))
+  /**
+   * A speaker's MACs may arrive after its claim. They may also be unknown again by now: while that speaker restarts,
+   * after it has been forgotten, and while this one stops.
+   */
+  #speakerOf({ claim, heardFrom }: Conflict): string | undefined {
+    return this.#options.membership.speakerOf?.(claim.mac) ?? heardFrom
+  }
+
+  #isFromHang(ip: string, speaker: string): boolean {
+    return this.#servicesOf(ip).every(service => this.#options.clients.expectsClaim(service, speaker))
   }
 
   /** Upstream's speakers publish no MACs, so while one of them is a member, any host may be that speaker. */
-  #mayBeSpeaker({ mac }: AddressClaim): boolean {
+  #hasMemberWithoutMacs(): boolean {
     const { node: self, membership } = this.#options
-    if (membership.speakerOf?.(mac) !== undefined) return true
     return [...(membership.members() ?? [])].some(node => node !== self && membership.macsOf?.(node).length === 0)
   }
 
   #reportRival(conflict: Conflict): void {
-    const { membership, clients, clock } = this.#options
+    const { clients, clock } = this.#options
     const { ip, mac } = conflict.claim
-    const speaker = membership.speakerOf?.(mac) ?? mac
+    const speaker = this.#speakerOf(conflict) ?? mac
     const isFirst = conflict.firstReportMs === undefined
     conflict.firstReportMs ??= clock.monotonic()
     clients.send(this.#servicesOf(ip), { kind: 'speaker claimed', speaker, isFirst })
