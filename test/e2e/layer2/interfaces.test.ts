@@ -97,6 +97,8 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
 
   test('an interface is silent until it receives a packet, because the switch port may not forward yet', async () => {
     const from = clearReceived()
+    // With a link-local address, the port itself would send a packet within a second (RFC 4862 section 5.4.2).
+    ip('-n', BRIDGE, 'link set port-a addrgenmode none')
     ip('-n', BRIDGE, 'link set port-a nomaster down')
     await known('eth0', ({ carrier }) => !carrier, from)
     ip('-n', BRIDGE, 'link set port-a up')
