@@ -6,6 +6,7 @@ import { inside, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFo
 import { setTable } from '../../framework/faults/network.ts'
 import {
   addressesOf,
+  isAnsweredAlone,
   podsReady,
   sendsTo,
   waitForOwner,
@@ -43,9 +44,22 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
   const ownerIsBack = () => waitFor(async () => (await lab.owner(addresses[0]!)) === owner, `${owner} to answer again`)
   const interimOwner = () => waitForSuccessor(lab, addresses[0]!, owner)
 
-  /** The command may fail, because `repeatResolution` may delete the same entry at that moment. */
-  async function flushRouter(): Promise<void> {
-    for (const address of addresses) await lab.router.exec(['ip', 'neigh', 'flush', 'to', address])
+  /**
+   * The interim owner answers a repeated request twice, and the router keeps the first reply. An entry that is deleted
+   * between the two gets the second one. So this must not run beside `repeatResolution`, and cannot use `ip neigh
+   * flush`, which deletes again what traffic brings back. The command fails if there is no entry.
+   */
+  async function deleteRouterEntries(): Promise<void> {
+    for (const address of addresses) await lab.router.exec(['ip', 'neigh', 'delete', address, 'dev', 'eth0'])
+  }
+
+  /** Waits until `repeatResolution` has deleted each entry once more. */
+  async function nextRepetition(): Promise<void> {
+    const monitor = lab.router.start(['ip', 'monitor', 'neigh'])
+    let events = ''
+    monitor.stdout!.on('data', chunk => (events += chunk))
+    const areDeleted = () => addresses.every(address => events.includes(`Deleted ${address} `))
+    await waitFor(areDeleted, 'the router to delete its entries').finally(() => monitor.kill())
   }
 
   /**
@@ -57,8 +71,10 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     return openBehindRouter(t, lab.plan, addresses, CONNECTIONS, firstPort)
   }
 
+  /** Another speaker may still announce the addresses until it learns that the owner is back, and move the router. */
   async function open(t: TestContext) {
-    await ownerIsBack()
+    await waitFor(() => isAnsweredAlone(lab.client, addresses[0]!, lab.node(owner)), `only ${owner} to answer`)
+    await deleteRouterEntries()
     return openFromNewPorts(t)
   }
 
@@ -80,10 +96,10 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       t.after(repeatResolution(lab.plan, addresses, 'flush', 300))
       await begin()
       await interimOwner()
-      await flushRouter()
+      await nextRepetition()
       await noneBreaks(connections).finally(end)
       await ownerIsBack()
-      await flushRouter()
+      await nextRepetition()
       await noneBreaks(connections)
     })
 
@@ -92,7 +108,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     const hang = sleep(HANG_MS)
     lab.freeze(owner)
     t.after(() => lab.heal())
-    await flushRouter()
+    await deleteRouterEntries()
     for (const address of addresses) await lab.router.exec(['ping', '-c1', '-W0.2', address])
     await waitFor(
       () => lab.plan.nodes.some(({ name }) => /"reason":"hung"/.test(lab.logs(`speaker-${name}`))),
@@ -120,7 +136,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     t.after(() => nft('delete table bridge spoofing'))
     freeze()
     const interim = await interimOwner()
-    await flushRouter()
+    await deleteRouterEntries()
     await routerUses(interim)
     await lab.heal()
     await routerUses(owner)
@@ -151,7 +167,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     t.after(() => lab.heal())
     freeze()
     await interimOwner()
-    await flushRouter()
+    await deleteRouterEntries()
     await noneBreaks(connections)
   })
 
@@ -162,7 +178,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     await lab.stopSpeaker(owner)
     const interim = await interimOwner()
     await noneBreaks(connections)
-    await flushRouter()
+    await deleteRouterEntries()
     await routerUses(interim)
     await restart()
     await routerUses(owner)
