@@ -40,8 +40,8 @@ export interface Layer2Responder {
   /**
    * Replaces the whole table; it has one row for each address. Addresses that are new or gained an interface are
    * announced by gratuitous packets, if necessary after one of their previous owners stops forwarding. Addresses that
-   * are gone are no longer answered once the promise resolves, unless they are `handedOver` to another node. Those are
-   * answered until that node is heard to answer, or for `HANDOVER_MS.answers`.
+   * are gone are no longer answered once the promise resolves. While one is listed as `handedOver`, it is still
+   * answered as before, except on the links on which its new owner has been heard.
    */
   update(
     table: readonly AnnouncedAddress[],
@@ -56,6 +56,26 @@ export interface Layer2Responder {
   releaseAddresses(): Promise<{ readonly released: Promise<void> }>
   /** Called when a previous owner answers on no link any more, so that gratuitous packets are sent on all. */
   onPreviousOwnerLost(listener: (node: string) => void): () => void
+  /** The responder has stopped answering for these addresses of `handedOver`, each on one link. */
+  onNewOwners(listener: (heard: readonly NewOwner<Address>[]) => void): () => void
+  /**
+   * A link is back, and the responder has asked for the addresses that it had on it. It answers for the unanswered ones
+   * already, although they are `pausedOn` that link.
+   */
+  onLinkScanned(listener: (scan: LinkScan<Address>) => void): () => void
+}
+
+export interface NewOwner<A> {
+  readonly address: A
+  readonly interface: string
+  /** It has sent a gratuitous packet, which moves the clients. Otherwise it has only replied to this node. */
+  readonly isGratuitous: boolean
+}
+
+export interface LinkScan<A> {
+  readonly interface: string
+  readonly addresses: readonly A[]
+  readonly result: ScanResult
 }
 
 /** Another host claims an address that this node announces on the interface. */
@@ -87,11 +107,23 @@ export interface GratuitousRepetitions {
   repeat(addresses: readonly Address[]): void
 }
 
+export interface ScanMode {
+  /** Who is to answer. `owners` leaves out a speaker that is handing the address over. */
+  readonly asks: 'owners' | 'all hosts'
+  /** An address counts as unanswered after so many rounds of requests, each of which takes 0.1 s. */
+  readonly attempts: number
+}
+
+/**
+ * For each address of the scan, the MACs of the hosts that have answered; undefined if no request could be sent. If an
+ * interim owner answers in the name of this node, this node's MAC is listed too.
+ */
+export type ScanResult = readonly (readonly Mac[] | undefined)[]
+
 export interface AddressScans {
-  /**
-   * Sends one request for each address on the interface with this index. Resolves with those without an answer. As with
-   * `whoHas`, a speaker that is handing an address over does not answer.
-   */
+  /** Sends ARP or NDP requests for the addresses, on the interface with this index. */
+  scan(addresses: readonly Address[], link: number, mode: ScanMode): Promise<ScanResult>
+  /** Asks the owners once, and resolves with the addresses without an answer. */
   findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]>
 }
 

@@ -478,25 +478,11 @@ test('when the interface gets another MAC, gratuitous ARP is sent even if it was
   )
 })
 
-test('a query for an address goes out on one interface, and only its answer is reported', () => {
+test('the request of a scan goes out on one interface, and tells other hosts nothing', () => {
   responder.setInterfaces([link(1), link(2)], 0)
-  claim(0, [VIP, 'all'])
-  wire('eth2')
-  responder.query('eth2', number(VIP))
-  responder.announce(0, 0)
+  responder.request(2, number(VIP), 1, 'owners')
   assert.deepEqual(
     [wire('eth1'), wire('eth2')],
     [[], ['request to ff:ff:ff:ff:ff:ff: 0.0.0.0 is at 02:42:ac:11:00:02']],
   )
-  events.splice(0)
-  const replyFor = (ip: string) => {
-    const frame = packet(REPLY, CLIENT, ip, '0.0.0.0')
-    frame.set([0x02, 0x42, 0xac, 0x11, 0x00, 0x02])
-    return frame
-  }
-  hear(2, replyFor('192.168.1.35'))
-  assert.deepEqual(events, [])
-  hear(2, replyFor(VIP))
-  assert.deepEqual(events[0], { kind: 'found', ip: VIP, mac: CLIENT })
-  assert.deepEqual(kinds(), ['found', 'conflict'])
 })

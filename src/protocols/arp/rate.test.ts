@@ -197,14 +197,17 @@ test('nothing is due while heartbeats of the former owners arrive, and a check i
   assert.deepEqual(sent.at(-1), { atMs: 10_000, ip: '192.168.1.3', isGratuitous: false })
 })
 
-test('a query for an address goes before gratuitous packets, with at most 9 frames in a second', () => {
+test('a scan goes before the repetitions of gratuitous packets, with at most 9 frames in a second', () => {
   const { responder, sent, run } = aResponder()
-  responder.change(claims(30), [], 0)
-  run(0, 500)
-  responder.query('eth0', number('192.168.1.9'))
-  run(500, 10_000)
-  const query = sent.findIndex(({ isGratuitous }) => !isGratuitous)
-  assert.deepEqual([query, sent[query]!.ip], [9, '192.168.1.9'])
+  responder.change(claims(4), [], 0)
+  let now = 0
+  do {
+    run(now, now + 50)
+    now += 50
+  } while (responder.request(1, number('192.168.1.9'), 1, 'owners') === 'limited')
+  run(now, 10_000)
+  assert.ok(now < 1300, `the request has waited for ${now} ms`)
+  assert.ok(sent.at(-1)!.isGratuitous)
   assert.equal(peakRate(sent), 9)
 })
 
@@ -231,7 +234,7 @@ test('by default gratuitous packets do not use up the frames that takeovers and 
   const { responder, sent, run } = byDefault()
   responder.change(claims(1000), [], 0)
   run(0, 100)
-  responder.query('eth0', number('192.168.1.9'))
+  responder.request(1, number('192.168.1.9'), 1, 'owners')
   run(100, 101)
   assert.ok(sent.some(({ ip }) => ip === '192.168.1.9'))
 })
@@ -253,7 +256,7 @@ for (const count of [1, 2, 5, 8]) {
     assert.ok(sent.at(-1)!.atMs < 7000, `the last repetition was at ${sent.at(-1)!.atMs} ms`)
   })
 
-  test(`by default ${count} addresses stay below 15 frames while a link flaps, with scans and queries`, () => {
+  test(`by default ${count} addresses stay below 15 frames while a link flaps, with scans`, () => {
     const { responder, sent, run } = byDefault()
     responder.change(claims(count), [], 0)
     for (let now = 0; now < 20_000; now += 300) {
@@ -261,7 +264,7 @@ for (const count of [1, 2, 5, 8]) {
       responder.setInterfaces([ETH0], now)
       responder.setTime(now)
       for (const key of responder.addresses.keys()) responder.request(1, key, count, 'all hosts')
-      responder.query('eth0', number('192.168.1.9'))
+      responder.request(1, number('192.168.1.9'), 1, 'owners')
       responder.repeat([...responder.addresses.keys()], now)
       run(now, now + 300)
     }

@@ -122,13 +122,3 @@ for (const [what, bytes] of ANSWERED)
     assert.deepEqual([counts[RECEIVED], counts[SENT]], [1, 1])
     assert.deepEqual(ignored(), [])
   })
-
-test('who answers the query for an address is reported', () => {
-  const { hear, answered, answering, events } = responder()
-  const target = ip('2001:db8::11')
-  answering.query('eth0', target)
-  answering.announce(0, 0)
-  assert.equal(answered(), true, 'the query was sent')
-  hear(frame({ destination: ip('fe80::42:acff:fe11:2'), to: link.mac!, message: { kind: 'advertisement', target } }))
-  assert.deepEqual(events.slice(-2), [{ kind: 'querySent' }, { kind: 'found', ip: '2001:db8::11', mac: CLIENT }])
-})

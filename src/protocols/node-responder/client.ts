@@ -11,27 +11,26 @@ import {
   type GratuitousRepetitions,
   type Interfaces,
   type Layer2Responder,
+  type LinkScan,
   type Logger,
   type Metrics,
   type NetworkInterface,
+  type NewOwner,
   type PreviousOwner,
   type RequestCounts,
+  type ScanMode,
+  type ScanResult,
   sleep,
   type Task,
 } from '../../ports/index.ts'
 import { arpProbe } from '../arp/index.ts'
 import { ndpProbe } from '../ndp/index.ts'
-import { COUNTERS, type Found, RECEIVED } from '../responder/index.ts'
+import { COUNTERS, RECEIVED } from '../responder/index.ts'
 import { IgnoredCounter } from './ignored-counter.ts'
 import { InterfaceTable } from './interface-table.ts'
 import type { FromWorker, TableChange, ToWorker } from './messages.ts'
 import { addressOf, keyOf, Layer2Table } from './table.ts'
 
-/** How often hosts are asked who has an address, and how long they have to answer each time. */
-const MAX_QUERIES = 3
-const ANSWER_MS = 150
-/** A query may wait so long, because the number of ARP frames in a second is limited. */
-const SENT_MS = 1500
 /** RetransTimer (RFC 4861 section 10). A proxy may delay its answer for most of it. */
 const PROBE_ANSWER_MS = 1000
 
@@ -79,13 +78,6 @@ interface SentUpdate extends Pick<Update, 'waiting'> {
   readonly freed: readonly number[]
 }
 
-class Deferred {
-  resolve = () => {}
-  readonly done = new Promise<void>(resolve => {
-    this.resolve = resolve
-  })
-}
-
 export class ResponderClient
   implements
     Layer2Responder,
@@ -103,15 +95,16 @@ export class ResponderClient
   readonly #ignored: IgnoredCounter
   readonly #table = new Layer2Table()
   readonly #claimListeners = new Listeners<AddressClaim>()
-  readonly #foundListeners = new Listeners<Found>()
+  readonly #newOwnerListeners = new Listeners<readonly NewOwner<Address>[]>()
+  readonly #scanListeners = new Listeners<LinkScan<Address>>()
   readonly #lostListeners = new Listeners<string>()
   readonly #listeners = new Listeners()
   /** Callers of `sendProbe` that wait for the thread. */
   readonly #probing: Record<Family, ((isSent: boolean) => void)[]> = { ipv4: [], ipv6: [] }
   /** Callers of `probe` that wait for answers, by address. */
   readonly #probed = new Map<string, (claim: AddressClaim) => void>()
-  /** Callers of `findUnanswered`, by the id of their scan. */
-  readonly #scans = new Map<number, (unanswered: readonly Address[]) => void>()
+  /** Callers of `scan`, by the id of their scan. */
+  readonly #scans = new Map<number, (result: ScanResult) => void>()
   readonly #thread: ResponderThread
   /** The interfaces that the running thread has reported so far, and the last complete list. */
   #incoming = new InterfaceTable()
@@ -120,9 +113,8 @@ export class ResponderClient
   /** The latest table to send. While the thread applies one update, all that follow become one. */
   #pending: Update | undefined
   #sent: SentUpdate | undefined
-  #releasing = new Deferred()
-  #released = new Deferred()
-  #querySent = new Deferred()
+  #releasing = Promise.withResolvers<void>()
+  #released = Promise.withResolvers<void>()
 
   constructor(options: ResponderClientOptions) {
     this.#options = options
@@ -164,23 +156,19 @@ export class ResponderClient
     handedOver: readonly Address[] = [],
   ): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#pending = {
-        rows,
-        previousOwners,
-        handedOver: [...(this.#pending?.handedOver ?? []), ...handedOver],
-        waiting: [...(this.#pending?.waiting ?? []), { resolve, reject }],
-      }
+      const waiting = [...(this.#pending?.waiting ?? []), { resolve, reject }]
+      this.#pending = { rows, previousOwners, handedOver, waiting }
       this.#sendPending()
     })
   }
 
   async releaseAddresses(): Promise<{ released: Promise<void> }> {
     if (!this.#thread.isRunning) return { released: Promise.resolve() }
-    this.#releasing = new Deferred() // the old ones are resolved if the thread died before
-    this.#released = new Deferred()
+    this.#releasing = Promise.withResolvers<void>() // the old ones are resolved if the thread died before
+    this.#released = Promise.withResolvers<void>()
     this.#thread.post({ kind: 'release' })
-    await this.#releasing.done
-    return { released: this.#released.done }
+    await this.#releasing.promise
+    return { released: this.#released.promise }
   }
 
   reannounce(address: Address): void {
@@ -191,30 +179,22 @@ export class ResponderClient
     this.#thread.post({ kind: 'repeat', keys: addresses.map(keyOf) })
   }
 
-  /** Queries again if nobody answers: a frame may be lost. */
   async whoHas(address: Address, on: string): Promise<readonly Mac[]> {
-    const ip = formatAddress(address)
-    const macs = new Set<Mac>()
-    const unsubscribe = this.#foundListeners.add(found => {
-      if (found.ip === ip) macs.add(found.mac)
-    })
-    for (let count = 0; count < MAX_QUERIES && macs.size === 0; count++) {
-      this.#querySent = new Deferred()
-      this.#thread.post({ kind: 'query', key: keyOf(address), interface: on })
-      await Promise.race([this.#querySent.done, sleep(this.#options.clock, SENT_MS)])
-      await sleep(this.#options.clock, ANSWER_MS)
-    }
-    unsubscribe()
-    return [...macs]
+    const link = this.current().find(({ name }) => name === on)
+    const [macs = []] = link ? await this.scan([address], link.index, { asks: 'owners', attempts: 3 }) : []
+    return macs
   }
 
   async findUnanswered(addresses: readonly Address[], link: number): Promise<readonly Address[]> {
+    const result = await this.scan(addresses, link, { asks: 'owners', attempts: 1 })
+    return addresses.filter((_, index) => result[index]?.length === 0)
+  }
+
+  async scan(addresses: readonly Address[], link: number, mode: ScanMode): Promise<ScanResult> {
     if (!this.#thread.isRunning) return []
     const id = ++this.#lastId
-    this.#thread.post({ kind: 'scan', id, link, keys: addresses.map(keyOf) })
-    return new Promise<readonly Address[]>(resolve => this.#scans.set(id, resolve)).finally(() =>
-      this.#scans.delete(id),
-    )
+    this.#thread.post({ kind: 'scan', id, link, keys: addresses.map(keyOf), mode })
+    return new Promise<ScanResult>(resolve => this.#scans.set(id, resolve)).finally(() => this.#scans.delete(id))
   }
 
   sendProbe(link: number, frame: Uint8Array, family: Family = 'ipv4'): Promise<boolean> {
@@ -247,6 +227,14 @@ export class ResponderClient
 
   onPreviousOwnerLost(listener: (node: string) => void): () => void {
     return this.#lostListeners.add(listener)
+  }
+
+  onNewOwners(listener: (heard: readonly NewOwner<Address>[]) => void): () => void {
+    return this.#newOwnerListeners.add(listener)
+  }
+
+  onLinkScanned(listener: (scan: LinkScan<Address>) => void): () => void {
+    return this.#scanListeners.add(listener)
   }
 
   current(): readonly NetworkInterface[] {
@@ -323,17 +311,17 @@ export class ResponderClient
       case 'previousOwnerLost':
         this.#lostListeners.notify(message.node)
         break
-      case 'querySent':
-        this.#querySent.resolve()
+      case 'newOwners':
+        this.#newOwnerListeners.notify(message.heard.map(one => ({ ...one, address: addressOf(one.address) })))
+        break
+      case 'linkScanned':
+        this.#scanListeners.notify({ ...message.scan, addresses: message.scan.addresses.map(addressOf) })
         break
       case 'probed':
         this.#probing[message.family].shift()?.(message.isSent)
         break
       case 'scanned':
-        this.#scans.get(message.id)?.(message.unanswered.map(addressOf))
-        break
-      case 'found':
-        this.#foundListeners.notify(message)
+        this.#scans.get(message.id)?.(message.result)
     }
   }
 

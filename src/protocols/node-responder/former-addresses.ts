@@ -1,8 +1,10 @@
 /**
  * A link that returns stays paused until the speaker has caught up, which can take seconds. The addresses that no other
  * node has taken meanwhile must not wait for that. So this thread asks for those that it had when the carrier went, and
- * answers for the unanswered ones in spite of the pause.
+ * answers for the unanswered ones in spite of the pause. It does not leave that to the main thread, which is busiest
+ * just then, with its watches and with elections for all Services. It reports the result to that thread.
  */
+import type { LinkScan, ScanResult } from '../../ports/index.ts'
 import { matches } from '../ethernet/index.ts'
 import type { InterfaceChange, LinkRecord } from './interface-table.ts'
 import type { Key, Row } from './messages.ts'
@@ -13,7 +15,7 @@ export interface FormerAddressesOptions {
   /** The table as the responders have it, and how to change it. */
   readonly rows: () => readonly Row[]
   readonly setRows: (rows: readonly Row[]) => void
-  readonly resumed: (link: string, addresses: number) => void
+  readonly scanned: (scan: LinkScan<Key>) => void
 }
 
 interface LinkState {
@@ -49,7 +51,8 @@ export class FormerAddresses {
     let amended = rows
     for (const link of this.#links.values()) {
       if (link.at === 'resumed') amended = amended.map(row => (isPaused(row, link) ? withLink(row, link) : row))
-      else if (link.at === 'scanning' && rows.some(([, on]) => matches(on, link.name))) this.#endScan(link)
+      const isUnpaused = ([key, on]: Row) => link.former.has(key) && matches(on, link.name)
+      if (link.at === 'scanning' && rows.some(isUnpaused)) this.#endScan(link)
     }
     return amended
   }
@@ -73,28 +76,9 @@ export class FormerAddresses {
   #startScan(link: LinkState): void {
     const keys = this.#pausedRows(link).map(([key]) => key)
     link.at = 'scanning'
-    this.#scan(link, keys)
-  }
-
-  /**
-   * A frame may be lost, and an address must not be taken from a node that serves it. So the unanswered addresses are
-   * asked for again. If nobody has answered at all, one of them is enough, which keeps to the limit of ARP inspection.
-   */
-  #scan(link: LinkState, keys: readonly Key[]): void {
-    this.#findUnanswered(link, keys, unanswered => {
-      const repeated = unanswered.length === keys.length ? keys.slice(0, 1) : unanswered
-      this.#findUnanswered(link, repeated, stillUnanswered => {
-        const answered = new Set(repeated).difference(new Set(stillUnanswered))
-        link.former = new Set(unanswered).difference(answered)
-        if (answered.size === 0) this.#resume(link)
-        else this.#scan(link, [...link.former])
-      })
-    })
-  }
-
-  #findUnanswered(link: LinkState, keys: readonly Key[], done: (unanswered: Key[]) => void): void {
+    const done = (result: ScanResult) => this.#resume(link, keys, result)
     if (keys.length === 0) this.#endScan(link)
-    else link.cancelScan = this.#options.scans.start(link.index, keys, 'all hosts', done)
+    else link.cancelScan = this.#options.scans.start(link.index, keys, { asks: 'all hosts', attempts: 2 }, done)
   }
 
   #endScan(link: LinkState): void {
@@ -103,10 +87,11 @@ export class FormerAddresses {
     link.former.clear()
   }
 
-  #resume(link: LinkState): void {
+  #resume(link: LinkState, addresses: readonly Key[], result: ScanResult): void {
     link.at = 'resumed'
+    link.former = new Set(addresses.filter((_, index) => result[index]?.length === 0))
     this.#apply(link)
-    this.#options.resumed(link.name, link.former.size)
+    this.#options.scanned({ interface: link.name, addresses, result })
   }
 
   #apply(link: LinkState): void {

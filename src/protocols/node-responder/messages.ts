@@ -1,8 +1,8 @@
 /** Messages between the main thread and the layer 2 thread. */
-import type { Family, Mac } from '../../core/ip/index.ts'
-import type { AddressClaim, LogFields } from '../../ports/index.ts'
+import type { Family } from '../../core/ip/index.ts'
+import type { AddressClaim, LinkScan, LogFields, NewOwner, ScanMode, ScanResult } from '../../ports/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'
-import type { Found, Ignored, QuerySent } from '../responder/index.ts'
+import type { Ignored } from '../responder/index.ts'
 import type { InterfaceChange } from './interface-table.ts'
 
 /** When a responder sends frames that nobody has asked for. */
@@ -21,9 +21,14 @@ export type ToWorker =
   | { readonly kind: 'change'; readonly change: TableChange; readonly id?: number }
   | { readonly kind: 'reannounce'; readonly key: Key }
   | { readonly kind: 'repeat'; readonly keys: readonly Key[] }
-  | { readonly kind: 'query'; readonly key: Key; readonly interface: string }
   | { readonly kind: 'probe'; readonly family: Family; readonly link: number; readonly frame: Uint8Array }
-  | { readonly kind: 'scan'; readonly id: number; readonly link: number; readonly keys: readonly Key[] }
+  | {
+      readonly kind: 'scan'
+      readonly id: number
+      readonly link: number
+      readonly keys: readonly Key[]
+      readonly mode: ScanMode
+    }
   | { readonly kind: 'release' }
 
 export type FromWorker =
@@ -33,9 +38,9 @@ export type FromWorker =
   | { readonly kind: 'log'; readonly level: 'debug' | 'info' | 'warn' | 'error'; readonly fields: LogFields }
   | { readonly kind: 'claim'; readonly claim: AddressClaim }
   | { readonly kind: 'previousOwnerLost'; readonly node: string }
-  | QuerySent
-  | Found
-  | { readonly kind: 'scanned'; readonly id: number; readonly unanswered: readonly Key[] }
+  | { readonly kind: 'newOwners'; readonly heard: readonly NewOwner<Key>[] }
+  | { readonly kind: 'linkScanned'; readonly scan: LinkScan<Key> }
+  | { readonly kind: 'scanned'; readonly id: number; readonly result: ScanResult }
   /** One for each probe, in their order within a family. */
   | { readonly kind: 'probed'; readonly family: Family; readonly isSent: boolean }
   /** The shared counters may have changed too. */
@@ -48,23 +53,17 @@ export type Key = number | bigint
 
 export type Row = readonly [key: Key, address: AnnouncedOn]
 
+export type Variant = Omit<AnnouncedOn, 'slot'>
+
 /** Part of a change of the table, in few objects: copying it between threads costs microseconds. */
 export interface TableChange {
   /** Addresses that are new or answered on other interfaces than before. */
   readonly set: readonly Key[]
-  /** For each of them its slot, and its index in `interfaceSets`. */
+  /** For each of them its slot, and its index in `variants`. */
   readonly slots: readonly number[]
-  readonly interfacesOf: readonly number[]
-  readonly interfaceSets: readonly AnnouncedOn['interfaces'][]
-  /** For each of them its index in `pausedLists`. */
-  readonly pausedOf: readonly number[]
-  readonly pausedLists: readonly (readonly string[])[]
-  /** For each of them its index in `previousOwnerLists`. */
-  readonly previousOwnersOf: readonly number[]
-  readonly previousOwnerLists: readonly (readonly string[])[]
-  /** For each of them its index in `previousMacLists`. */
-  readonly previousMacsOf: readonly number[]
-  readonly previousMacLists: readonly (readonly Mac[])[]
+  readonly variantOf: readonly number[]
+  /** Most addresses are answered in the same way, so they share one of these. */
+  readonly variants: readonly Variant[]
   /** Addresses no longer announced. */
   readonly removed: readonly Key[]
   /** Those of them that another node has won. */
@@ -73,17 +72,8 @@ export interface TableChange {
   readonly previousOwners: readonly (readonly [node: string, addresses: readonly Key[]])[]
 }
 
-export function announcedAddressesOf(change: TableChange): Row[] {
-  return change.set.map((key, index) => [
-    key,
-    {
-      interfaces: change.interfaceSets[change.interfacesOf[index]!]!,
-      pausedOn: change.pausedLists[change.pausedOf[index]!]!,
-      slot: change.slots[index]!,
-      previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
-      previousMacs: change.previousMacLists[change.previousMacsOf[index]!]!,
-    },
-  ])
+export function announcedAddressesOf({ set, slots, variantOf, variants }: TableChange): Row[] {
+  return set.map((key, index) => [key, { ...variants[variantOf[index]!]!, slot: slots[index]! }])
 }
 
 export const isIPv4 = (key: Key): key is number => typeof key === 'number'

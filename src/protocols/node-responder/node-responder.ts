@@ -1,5 +1,6 @@
 /** ARP and NDP on all interfaces of a node. The driver owns sockets and clock, and calls `act` when it is due. */
-import type { Link, NetworkInterface, Random } from '../../ports/index.ts'
+import { macFromBytes } from '../../core/ip/index.ts'
+import type { Link, NetworkInterface, NewOwner, Random } from '../../ports/index.ts'
 import { ArpProtocol } from '../arp/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'
 import { NdpProtocol } from '../ndp/index.ts'
@@ -25,7 +26,7 @@ import {
   type TableChange,
   type ToWorker,
 } from './messages.ts'
-import { type Protocol, responderLogLine, resumedLogLine } from './responder-log.ts'
+import { type Protocol, responderLogLine } from './responder-log.ts'
 import { Scans } from './scans.ts'
 import { SilentLinks } from './silent-links.ts'
 
@@ -85,10 +86,11 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     scans: this.#scans,
     rows: () => [...this.#arp.addresses, ...this.#ndp.addresses],
     setRows: rows => this.#setRows(rows, [], this.#nowMs),
-    resumed: (link, addresses) => this.#options.post({ kind: 'log', ...resumedLogLine(link, addresses) }),
+    scanned: scan => this.#options.post({ kind: 'linkScanned', scan }),
   })
   /** Changes of interfaces that the main thread has not got yet. */
   #unsentChanges: readonly InterfaceChange[] = []
+  readonly #newOwners: NewOwner<Key>[] = []
   #nowMs = 0
   #pausedMs = -Infinity
   #retryAt = Infinity
@@ -98,8 +100,9 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   constructor(options: NodeResponderOptions<Arp, Ndp>) {
     this.#options = options
     const { excluded, counts, verbose, speakers, random, refreshMs = 0, arpFramesPerSecond } = options
-    const common = { excluded, counts, verbose, refreshMs, random, speakers }
-    this.#arp = new NeighborResponder({
+    const newOwnerHeard = (heard: NewOwner<Key>) => void this.#newOwners.push(heard)
+    const common = { excluded, counts, verbose, refreshMs, random, speakers, newOwnerHeard }
+    this.#arp = new NeighborResponder<number, Arp>({
       ...common,
       ...options.arp,
       protocol: this.#protocols.arp,
@@ -108,7 +111,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
       limitsGratuitous: arpFramesPerSecond !== undefined,
       report: event => this.#report('ARP', event),
     })
-    this.#ndp = new NeighborResponder({
+    this.#ndp = new NeighborResponder<bigint, Ndp>({
       ...common,
       ...options.ndp,
       protocol: this.#protocols.ndp,
@@ -150,10 +153,6 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
       case 'repeat':
         this.#repeat(message.keys, now)
         break
-      case 'query':
-        if (isIPv4(message.key)) this.#arp.query(message.interface, message.key)
-        else this.#ndp.query(message.interface, message.key)
-        break
       case 'probe': {
         const { family, link, frame } = message
         const responder = family === 'ipv4' ? this.#arp : this.#ndp
@@ -161,8 +160,8 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
         break
       }
       case 'scan':
-        this.#scans.start(message.link, message.keys, 'owners', unanswered =>
-          post({ kind: 'scanned', id: message.id, unanswered }),
+        this.#scans.start(message.link, message.keys, message.mode, result =>
+          post({ kind: 'scanned', id: message.id, result }),
         )
         break
       case 'release':
@@ -179,6 +178,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     this.#nowMs = now
     if (now >= this.#silent.nextMs) this.#queue(this.#silent.over(now))
     if (this.#unsentChanges.length > 0) this.#sendInterfaces()
+    if (this.#newOwners.length > 0) this.#options.post({ kind: 'newOwners', heard: this.#newOwners.splice(0) })
     if (now >= this.#retryAt) this.#retry(now)
     this.#arp.announce(now, ANNOUNCE)
     this.#ndp.announce(now, ANNOUNCE)
@@ -234,7 +234,10 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
   #noteAnswer(link: number, frame: Uint8Array, length: number): void {
     const { arp, ndp } = this.#protocols
     const reply = arp.readReply(frame, length) ?? ndp.readReply(frame, length)
-    if (reply !== undefined) this.#scans.noteAnswer(link, reply.target)
+    if (reply === undefined) return
+    // The Ethernet source is the host that answers. An interim owner names another one.
+    this.#scans.noteAnswer(link, reply.target, macFromBytes(frame, 6))
+    if (this.#arp.isOwnMac(reply.mac)) this.#scans.noteAnswer(link, reply.target, reply.mac)
   }
 
   #change(change: TableChange, now: number): void {
@@ -291,8 +294,7 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     if (event.kind === 'conflict') {
       const claim = this.#claims.count(event.packet, this.#nowMs)
       if (claim !== undefined) this.#options.post({ kind: 'claim', claim })
-    } else if (event.kind === 'querySent' || event.kind === 'found') this.#options.post(event)
-    else {
+    } else {
       const suppressed = this.#limit.pass(this.#nowMs)
       if (suppressed === undefined) return
       const { level, fields } = responderLogLine(protocol, event)

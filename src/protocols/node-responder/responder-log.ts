@@ -1,7 +1,7 @@
 /** The log lines for events of the responder's thread. */
 import type { LogFields } from '../../ports/index.ts'
 import type { PacketDetails } from '../ethernet/index.ts'
-import type { Conflict, Failure, Found, QuerySent, ResponderEvent } from '../responder/index.ts'
+import type { Conflict, Failure, ResponderEvent } from '../responder/index.ts'
 
 export interface LogLine {
   readonly level: 'debug' | 'info' | 'warn' | 'error'
@@ -10,10 +10,7 @@ export interface LogLine {
 
 export type Protocol = 'ARP' | 'NDP'
 
-export function responderLogLine(
-  protocol: Protocol,
-  event: Exclude<ResponderEvent, Conflict | QuerySent | Found>,
-): LogLine {
+export function responderLogLine(protocol: Protocol, event: Exclude<ResponderEvent, Conflict>): LogLine {
   const word = protocol.toLowerCase()
   switch (event.kind) {
     case 'created':
@@ -43,11 +40,6 @@ export function responderLogLine(
     default:
       return failure(protocol, event)
   }
-}
-
-export function resumedLogLine(name: string, addresses: number): LogLine {
-  const msg = 'the link is back: announcing the service IPs that no other node has taken'
-  return { level: 'info', fields: { event: 'linkResumed', interface: name, addresses, msg } }
 }
 
 const SUPPRESSION_END = {

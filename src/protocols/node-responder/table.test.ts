@@ -9,7 +9,7 @@ import type { AnnouncedOn } from '../ethernet/index.ts'
 import { COUNTERS, GRATUITOUS, RECEIVED } from '../responder/index.ts'
 import { LineLimit } from './line-limit.ts'
 import { announcedAddressesOf, isIPv4, type Key, type TableChange } from './messages.ts'
-import { Layer2Table } from './table.ts'
+import { type Difference, Layer2Table } from './table.ts'
 
 const row = (text: string, ...interfaces: string[]): AnnouncedAddress => ({
   address: parseAddress(text)!,
@@ -83,6 +83,16 @@ test('the order of previous owners is kept: the first is asked for the address',
   assert.deepEqual(afters(), ['a,b', 'b,a', 'a,b'])
   worker.hear(table.replace([after('10.0.0.1', 'b', 'a'), after('10.0.0.2', 'b', 'a')]).parts)
   assert.deepEqual(afters(), ['b,a', 'b,a'])
+})
+
+test('an address is handed over when it leaves the table, and is removed again when that ends', () => {
+  const table = new Layer2Table()
+  const { address } = row('10.0.0.1')
+  const changes = ({ parts: [part] }: Difference) => [part!.removed.length, part!.handedOver.length]
+  table.replace([row('10.0.0.1')])
+  assert.deepEqual(changes(table.replace([], [], [address])), [1, 1])
+  assert.deepEqual(changes(table.replace([], [], [address])), [0, 0])
+  assert.deepEqual(changes(table.replace([])), [1, 0])
 })
 
 test('a slot is reused only after its release', () => {

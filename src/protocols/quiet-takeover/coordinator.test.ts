@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { beforeEach, describe, test } from 'node:test'
-import { HANDOVER_MS } from '../../ports/index.ts'
 import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/speaker/takeover-segment.ts'
 
 /** `earlyMs`: when the first takeover request comes that is not early. */
@@ -182,9 +181,11 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
     assert.deepEqual(segment.answers, [])
   })
 
-  test('a former owner that never hears the new one stops at the time limit', () => {
+  test('a former owner that never hears the new one answers until the address is removed', () => {
     giveUp()
-    segment.run(HANDOVER_MS.answers - 10)
+    segment.run(60_000)
+    segment.stream(11)
+    segment.old.responder.change([], [segment.key], segment.now)
     segment.stream(100)
     assert.deepEqual([segment.by('old'), segment.gratuitous, segment.old.responder.takeovers.isActive], [11, 0, false])
   })

@@ -26,8 +26,6 @@ export interface TakeoverOptions<K> {
   readonly answer: (link: number, frame: Uint8Array) => void
   /** Gratuitous packets for the node's former addresses are no longer suppressed on the interface. */
   readonly suppressionEnded: (link: number, node: string, reason: ForwardingCheckEnd, nowMs: number) => void
-  /** An address that this node gave up needs no more answers. */
-  readonly stopAnswering: (key: K) => void
 }
 
 export class TakeoverCoordinator<K> {
@@ -77,9 +75,9 @@ export class TakeoverCoordinator<K> {
     return this.#release.handedOver
   }
 
-  /** The address is new in the table. */
-  added(key: K): void {
-    this.#release.regain(key)
+  /** The address is new in the table, or is no longer answered at all. */
+  forget(key: K): void {
+    this.#release.forget(key)
   }
 
   /** The address has left the table, because another node was elected. It was answered on the `links`. */
@@ -87,9 +85,9 @@ export class TakeoverCoordinator<K> {
     this.#release.handOver(key, address, links, nowMs)
   }
 
-  /** Another host has said on the interface that it has an address of `handedOver`. */
-  newOwnerHeard(link: number, key: K): void {
-    this.#release.release(link, key)
+  /** Another host has said on the interface that it has an address of `handedOver`. Returns whether that is news. */
+  newOwnerHeard(link: number, key: K, isGratuitous: boolean): boolean {
+    return this.#release.newOwnerHeard(link, key, isGratuitous)
   }
 
   /**
@@ -195,7 +193,6 @@ export class TakeoverCoordinator<K> {
       if (step.kind === 'request') this.#sendCheck(step.link, step.target, step.mac)
       else this.#options.suppressionEnded(step.link, step.node, step.reason, nowMs)
     for (const step of this.#takeover.take(nowMs, limit)) this.#takeOver(step)
-    for (const key of this.#release.expire(nowMs)) this.#options.stopAnswering(key)
     this.#queryNewOwners(nowMs, limit)
   }
 

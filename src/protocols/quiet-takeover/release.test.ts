@@ -20,9 +20,6 @@ test('a speaker that stops releases each address once, and knows when all are re
   assert.deepEqual([release.hasReleased(['a']), release.hasReleased(['a', 'b'])], [true, false])
   assert.deepEqual(release.release(2, 'b', 0), { id: 0, last: 0 })
   assert.equal(release.hasReleased(['a', 'b']), true)
-  release.expire(0)
-  release.expire(10_000)
-  assert.equal(release.hasReleased(['a', 'b']), true)
 })
 
 test('an address that is handed over is released on each interface by itself', () => {
@@ -48,7 +45,17 @@ test('for an address that comes back, an earlier release does not matter', () =>
   const release = new AddressRelease<string>()
   release.handOver('a', VIP, [1], 0)
   release.release(1, 'a', 3)
-  release.regain('a')
+  release.forget('a')
   assert.deepEqual([release.isReleased(1, 'a'), release.isActive], [false, false])
-  assert.deepEqual([release.takeQueries(1000, 8, () => true), release.expire(60_000)], [[], []])
+  assert.deepEqual(
+    release.takeQueries(1000, 8, () => true),
+    [],
+  )
+})
+
+test("the new owner's reply and its first gratuitous packet are news, and the repetitions are not", () => {
+  const release = new AddressRelease<string>()
+  release.handOver('a', VIP, [1], 0)
+  const news = [false, true, true].map(isGratuitous => release.newOwnerHeard(1, 'a', isGratuitous))
+  assert.deepEqual([news, release.isReleased(1, 'a')], [[true, true, false], true])
 })

@@ -3,7 +3,6 @@
  * the address is answered at every moment. The new owner says so by a gratuitous packet, by a reply, or by a takeover
  * request. That holds both when this speaker stops and when another node is elected.
  */
-import { HANDOVER_MS } from '../../ports/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'
 import type { Release } from './messages.ts'
 
@@ -12,6 +11,8 @@ interface State {
   /** Fingerprint of the last ordinary request that was answered; 0 for none. */
   lastAnswered: number
   release?: Release
+  /** The new owner has sent a gratuitous packet. */
+  isAnnounced?: boolean
 }
 
 export interface OwnerQuery<K> {
@@ -24,8 +25,8 @@ export interface OwnerQuery<K> {
 const QUERIES_MS = [0, 500]
 
 export class AddressRelease<K> {
-  /** Addresses that another node owns now, in the order of `untilMs`. */
-  readonly handedOver = new Map<K, AnnouncedOn & { readonly untilMs: number }>()
+  /** Addresses that another node owns now. The main thread decides for how long they are answered. */
+  readonly handedOver = new Map<K, AnnouncedOn>()
   /** By address and interface. */
   readonly #states = new Map<K, Map<number, State>>()
   /** The new owner may have announced the address before this node gave it up. So this node asks for it. */
@@ -75,13 +76,22 @@ export class AddressRelease<K> {
 
   /** Another node owns the address now. This one has answered for it on the `links`. */
   handOver(key: K, address: AnnouncedOn, links: readonly number[], nowMs: number): void {
-    this.handedOver.set(key, { ...address, untilMs: nowMs + HANDOVER_MS.answers })
+    this.handedOver.set(key, address)
     for (const { afterMs, unsent } of this.#rounds)
       for (const link of links) unsent.add({ link, key, dueMs: nowMs + afterMs })
   }
 
-  /** This node owns the address again. */
-  regain(key: K): void {
+  /** Another host has said that it has the address. Returns false for the repetitions of its gratuitous packets. */
+  newOwnerHeard(link: number, key: K, isGratuitous: boolean): boolean {
+    const state = this.#state(link, key)
+    const isNews = !state.isAnnounced
+    state.isAnnounced ||= isGratuitous
+    this.release(link, key)
+    return isNews
+  }
+
+  /** This node owns the address again, or no longer answers for it at all. */
+  forget(key: K): void {
     this.#states.delete(key)
     this.handedOver.delete(key)
   }
@@ -97,18 +107,6 @@ export class AddressRelease<K> {
         if (isNeeded) taken.push(query)
       }
     return taken
-  }
-
-  /** Returns the addresses whose time limit has passed. */
-  expire(nowMs: number): K[] {
-    const expired: K[] = []
-    for (const [key, { untilMs }] of this.handedOver) {
-      if (nowMs < untilMs) break
-      this.handedOver.delete(key)
-      this.#states.delete(key)
-      expired.push(key)
-    }
-    return expired
   }
 
   #state(link: number, key: K): State {

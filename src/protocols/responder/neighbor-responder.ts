@@ -2,17 +2,19 @@
  * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets.
  * It has no loop, clock or socket: the caller brings interfaces, frames and the time.
  */
-import { isQueueFull, type Link, type NetworkInterface } from '../../ports/index.ts'
+import { isQueueFull, type Link, type NetworkInterface, type ScanMode } from '../../ports/index.ts'
 import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
 import { type ForwardingCheckEnd, TakeoverCoordinator } from '../quiet-takeover/index.ts'
-import { AddressQuery } from './address-query.ts'
 import { COUNTERS, GRATUITOUS } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
-import type { Asked, NeighborResponderOptions, Probe } from './options.ts'
+import type { NeighborResponderOptions, Probe } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { Receiver } from './receiver.ts'
 import type { Failure, Ignored } from './responder-events.ts'
+
+/** A scan repeats a request that had to wait within this time. */
+const SCAN_RETRY_MS = 100
 
 export class NeighborResponder<K, L extends Link> {
   /** Takes addresses over from other speakers, and releases them to others. */
@@ -20,18 +22,19 @@ export class NeighborResponder<K, L extends Link> {
   readonly #options: NeighborResponderOptions<K, L>
   readonly #open = new Map<number, OpenInterface<L>>()
   readonly #outbox: Outbox<K>
-  readonly #query: AddressQuery<K>
   readonly #addresses = new Map<K, AnnouncedOn>()
   readonly #receiver: Receiver<K, L>
   readonly #probes: Probe[] = []
   #interfaces: readonly NetworkInterface[] = []
   #failed = false
+  /** When a request of a scan last had to wait for the limit of frames. */
+  #scanWaitedMs = -Infinity
   /** At the last call of `setTime`. */
   #nowMs = 0
 
   constructor(options: NeighborResponderOptions<K, L>) {
     this.#options = options
-    const { protocol, refreshMs, framesPerSecond = 0, limitsGratuitous = true, random, speakers, report } = options
+    const { protocol, refreshMs, framesPerSecond = 0, limitsGratuitous = true, random, speakers } = options
     this.#outbox = new Outbox({
       frames: protocol.frames,
       refreshMs,
@@ -40,29 +43,23 @@ export class NeighborResponder<K, L extends Link> {
       addresses: () => this.#addresses.size,
       random,
     })
-    const mayRequest = (link: number) => this.#outbox.mayRequest(link, this.#nowMs)
-    const send = (link: number, frame: Uint8Array) => this.#trySend(link, frame)
-    const messages = options.takeoverMessages
-    this.#query = new AddressQuery({ protocol, messages, interfaces: this.#open, mayRequest, send, report })
     this.takeovers = new TakeoverCoordinator({
       protocol,
-      messages,
+      messages: options.takeoverMessages,
       ...(speakers && { speakers }),
       addresses: this.#addresses,
-      mayRequest,
+      mayRequest: link => this.#outbox.mayRequest(link, this.#nowMs),
       mayQueryOwner: (link, handedOver) => this.#outbox.mayQueryOwner(link, handedOver, this.#nowMs),
       interfaceOf: link => this.#open.get(link),
-      send,
+      send: (link, frame) => this.#trySend(link, frame),
       answer: (link, frame) => this.receive(link, frame, frame.length),
       suppressionEnded: (link, node, reason, nowMs) => this.#announceAfter(link, node, reason, nowMs),
-      stopAnswering: key => this.#giveUp(key),
     })
     this.#receiver = new Receiver({
       ...options,
       addresses: this.#addresses,
       takeovers: this.takeovers,
-      query: this.#query,
-      isOwnMac: mac => this.#interfaces.some(link => link.mac === mac),
+      isOwnMac: mac => this.isOwnMac(mac),
     })
   }
 
@@ -78,6 +75,10 @@ export class NeighborResponder<K, L extends Link> {
 
   get addresses(): ReadonlyMap<K, AnnouncedOn> {
     return this.#addresses
+  }
+
+  isOwnMac(mac: string | undefined): boolean {
+    return this.#interfaces.some(link => link.mac === mac)
   }
 
   setInterfaces(interfaces: readonly NetworkInterface[], nowMs: number): void {
@@ -109,7 +110,7 @@ export class NeighborResponder<K, L extends Link> {
     for (const [key, address] of set) {
       const before = this.#addresses.get(key)
       const isNew = before === undefined
-      if (isNew) this.takeovers.added(key)
+      if (isNew) this.takeovers.forget(key)
       this.#addresses.set(key, address)
       for (const [index, on] of this.#open) {
         // Gratuitous packets that named another MAC do not count as sent.
@@ -156,19 +157,14 @@ export class NeighborResponder<K, L extends Link> {
     for (const index of this.#open.keys()) this.#outbox.repeat(index, keys, nowMs)
   }
 
-  /**
-   * Sends an ARP or NDP request for the address on the interface, as soon as another frame may be sent. Each answer is
-   * reported as `found`.
-   */
-  query(name: string, key: K): void {
-    this.#query.query(name, key)
-  }
-
   /** Sends a request of a scan for so many `addresses`, if the limit of frames allows it. */
-  request(link: number, key: K, addresses: number, asks: Asked): 'sent' | 'limited' | 'closed' {
+  request(link: number, key: K, addresses: number, asks: ScanMode['asks']): 'sent' | 'limited' | 'closed' {
     const on = this.#open.get(link)
     if (on === undefined) return 'closed'
-    if (!this.#outbox.mayScan(link, addresses, this.#nowMs, this.#isQuerying)) return 'limited'
+    if (!this.#outbox.mayScan(link, addresses, this.#nowMs, this.takeovers.isActive)) {
+      this.#scanWaitedMs = this.#nowMs
+      return 'limited'
+    }
     const { protocol, takeoverMessages } = this.#options
     this.#trySend(link, asks === 'owners' ? takeoverMessages.ownerQuery(key, on) : protocol.request(key, on))
     return 'sent'
@@ -200,7 +196,6 @@ export class NeighborResponder<K, L extends Link> {
   announce(nowMs: number, limit: number): void {
     this.setTime(nowMs)
     if (this.takeovers.isActive) this.takeovers.act(nowMs, limit)
-    this.#query.send()
     for (let count = 0; count < limit; count++) {
       this.#sendNextProbe()
       const due = this.#outbox.take(nowMs, this.#isQuerying)
@@ -222,12 +217,12 @@ export class NeighborResponder<K, L extends Link> {
 
   /** Whether `announce` needs regular calls, because `nextAt` does not know all that may become due. */
   get needsPolling(): boolean {
-    return this.takeovers.isMoving || this.#query.isWaiting || this.#probes.length > 0
+    return this.takeovers.isMoving || this.#probes.length > 0
   }
 
   /** Whether it has queries for other hosts. Gratuitous packets then leave room. */
   get #isQuerying(): boolean {
-    return this.takeovers.isActive || this.#query.isWaiting
+    return this.takeovers.isActive || this.#nowMs - this.#scanWaitedMs < SCAN_RETRY_MS
   }
 
   close(): void {
@@ -277,6 +272,7 @@ export class NeighborResponder<K, L extends Link> {
 
   #giveUp(key: K): void {
     this.#addresses.delete(key)
+    this.takeovers.forget(key)
     for (const [index, on] of this.#open) this.#remove(index, on, key)
   }
 

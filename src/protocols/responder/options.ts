@@ -1,4 +1,4 @@
-import type { Link, NetworkInterface, Random } from '../../ports/index.ts'
+import type { Link, NetworkInterface, NewOwner, Random } from '../../ports/index.ts'
 import type { NeighborProtocol } from '../ethernet/index.ts'
 import type { Speakers, TakeoverMessages } from '../quiet-takeover/index.ts'
 import type { ResponderEvent } from './responder-events.ts'
@@ -15,6 +15,8 @@ export interface NeighborResponderOptions<K, L extends Link> {
   unwatch?(link: L, key: K): void
   excluded(name: string): boolean
   report(event: ResponderEvent): void
+  /** The address was handed over, and is no longer answered on that interface. */
+  newOwnerHeard?(heard: NewOwner<K>): void
   /** COUNTERS numbers for each slot, only ever added to. */
   counts: Uint32Array
   /** Whether answered and ignored requests are reported too. */
@@ -41,6 +43,3 @@ export interface Probe {
   /** It is not sent if the interface is not open. */
   done(isSent: boolean): void
 }
-
-/** Who is to answer a request. `owners` leaves out a speaker that is handing the address over. */
-export type Asked = 'owners' | 'all hosts'

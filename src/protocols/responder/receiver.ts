@@ -3,17 +3,15 @@ import { macFromBytes } from '../../core/ip/index.ts'
 import type { Link } from '../../ports/index.ts'
 import { type AnnouncedOn, isUnicast } from '../ethernet/index.ts'
 import type { TakeoverCoordinator } from '../quiet-takeover/index.ts'
-import type { AddressQuery } from './address-query.ts'
 import { COUNTERS, RECEIVED, SENT } from './counters.ts'
 import type { OpenInterface } from './open-interface.ts'
 import type { NeighborResponderOptions } from './options.ts'
 import { ReplyQuota } from './reply-quota.ts'
 
 interface ReceiverOptions<K, L extends Link>
-  extends Pick<NeighborResponderOptions<K, L>, 'protocol' | 'counts' | 'report' | 'verbose'> {
+  extends Pick<NeighborResponderOptions<K, L>, 'protocol' | 'counts' | 'report' | 'newOwnerHeard' | 'verbose'> {
   readonly addresses: ReadonlyMap<K, AnnouncedOn>
   readonly takeovers: TakeoverCoordinator<K>
-  readonly query: AddressQuery<K>
   readonly isOwnMac: (mac: string | undefined) => boolean
 }
 
@@ -41,10 +39,9 @@ export class Receiver<K, L extends Link> {
   }
 
   receive(index: number, on: OpenInterface<L>, frame: Uint8Array, length: number): void {
-    const { protocol, addresses, takeovers, query } = this.#options
-    if (isUnicast(frame)) query.receive(frame, length)
+    const { protocol, addresses, takeovers } = this.#options
     const { handedOver } = takeovers
-    if (handedOver.size > 0) this.#listenForNewOwner(index, frame, length)
+    if (handedOver.size > 0) this.#listenForNewOwner(index, on, frame, length)
     let verdict = protocol.answer(frame, length, on, addresses)
     if (verdict === 'notAnnounced' && handedOver.size > 0) verdict = protocol.answer(frame, length, on, handedOver)
     if (verdict === 'answer' && this.#nowMs < this.#backlogEndMs) verdict = 'missed'
@@ -58,10 +55,13 @@ export class Receiver<K, L extends Link> {
     if (protocol.claimed(frame, length, addresses) !== undefined) this.#reportConflict(frame, length, on)
   }
 
-  #listenForNewOwner(index: number, frame: Uint8Array, length: number): void {
-    const { protocol, takeovers, isOwnMac } = this.#options
-    const key = protocol.claimed(frame, length, takeovers.handedOver)
-    if (key !== undefined && !isOwnMac(macFromBytes(frame, 6))) takeovers.newOwnerHeard(index, key)
+  #listenForNewOwner(index: number, on: OpenInterface<L>, frame: Uint8Array, length: number): void {
+    const { protocol, takeovers, isOwnMac, newOwnerHeard } = this.#options
+    const address = protocol.claimed(frame, length, takeovers.handedOver)
+    if (address === undefined || isOwnMac(macFromBytes(frame, 6))) return
+    const isGratuitous = !isUnicast(frame)
+    const isNews = takeovers.newOwnerHeard(index, address, isGratuitous)
+    if (isNews) newOwnerHeard?.({ address, interface: on.name, isGratuitous })
   }
 
   #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {

@@ -1,5 +1,4 @@
 /** What a `NeighborResponder` reports. */
-import type { Mac } from '../../core/ip/index.ts'
 import type { PacketDetails } from '../ethernet/index.ts'
 import type { ForwardingCheckEnd } from '../quiet-takeover/index.ts'
 
@@ -9,8 +8,6 @@ export type ResponderEvent =
   | { readonly kind: 'answered' | 'ignored'; readonly packet: PacketDetails }
   | { readonly kind: 'replyFailed'; readonly packet: PacketDetails; readonly error: Error }
   | Conflict
-  | QuerySent
-  | Found
   | SuppressionEnded
 
 /** Gratuitous packets for addresses taken over from the node are no longer suppressed. */
@@ -33,18 +30,6 @@ export interface Failure {
 export interface Conflict {
   readonly kind: 'conflict'
   readonly packet: PacketDetails
-}
-
-/** The query for an address was sent. */
-export interface QuerySent {
-  readonly kind: 'querySent'
-}
-
-/** Another host has the address that was requested. */
-export interface Found {
-  readonly kind: 'found'
-  readonly ip: string
-  readonly mac: Mac
 }
 
 /** How many frames were not answered on an interface, by reason. */

@@ -20,6 +20,7 @@ import type {
   Membership,
   NetworkInterface,
   PreviousOwner,
+  ScanResult,
   SpeakerLiveness,
   Watches,
 } from '../../ports/index.ts'
@@ -68,7 +69,19 @@ export class FakeResponder extends FakeClaims implements Layer2Responder {
     return () => {}
   }
 
+  onNewOwners(): () => void {
+    return () => {}
+  }
+
+  onLinkScanned(): () => void {
+    return () => {}
+  }
+
   repeat(): void {}
+
+  async scan(addresses: readonly Address[]): Promise<ScanResult> {
+    return addresses.map(address => this.owners.get(formatAddress(address)) ?? [])
+  }
 
   async findUnanswered(): Promise<readonly Address[]> {
     return []

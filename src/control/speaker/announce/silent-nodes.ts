@@ -4,7 +4,7 @@ import type { AddressScans, ElectionInputs, Interfaces } from '../../../ports/in
 
 export interface SilentNodesOptions {
   readonly membership: Pick<ElectionInputs, 'silentNodes' | 'absentSpeakers'>
-  readonly links: AddressScans & Pick<Interfaces, 'current'>
+  readonly links: Pick<AddressScans, 'findUnanswered'> & Pick<Interfaces, 'current'>
 }
 
 /**

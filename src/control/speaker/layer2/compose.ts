@@ -54,6 +54,11 @@ export interface Layer2Side {
 
 export function composeLayer2(options: Layer2SideOptions): Layer2Side {
   const { responder, membership, quietMs, keepsConnections, repliesWithPreviousMac } = options
+  responder.onLinkScanned(({ interface: name, result }) => {
+    const addresses = result.filter(macs => macs?.length === 0).length
+    const msg = 'the link is back: announcing the service IPs that no other node has taken'
+    if (addresses > 0) options.log.info({ event: 'linkResumed', interface: name, addresses, msg })
+  })
   const gratuitous = new PendingGratuitous(responder, membership)
   const handovers = new Handovers({ ...options, gratuitous })
   const clients: ClientTracker = new ClientTracker({
@@ -87,5 +92,5 @@ export function composeLayer2(options: Layer2SideOptions): Layer2Side {
     // The next speaker of this node can start only after this one, so it does not wait for new owners in vain.
     stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
   }
-  return { layer2, tasks: [clients, conflicts, yielding], release }
+  return { layer2, tasks: [clients, conflicts, yielding, handovers], release }
 }

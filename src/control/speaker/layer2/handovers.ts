@@ -7,7 +7,7 @@ import type { Layer2Decision } from '../../../core/announcement/index.ts'
 import { Listeners } from '../../../core/collections/listeners.ts'
 import type { Address } from '../../../core/ip/index.ts'
 import { objectKey } from '../../../core/kubernetes/object.ts'
-import type { Informer } from '../../../ports/index.ts'
+import { type Clock, HANDOVER_MS, type Informer, type Task, type Timer } from '../../../ports/index.ts'
 import type { UpdateAgentRules } from '../forwarding/index.ts'
 import type { PendingGratuitous } from './pending-gratuitous.ts'
 
@@ -16,9 +16,11 @@ export interface HandoverOptions {
   readonly updateAgentRules?: UpdateAgentRules | undefined
   readonly gratuitous: Pick<PendingGratuitous, 'reannounce'>
   readonly services: Pick<Informer<ServiceResource>, 'subscribe'>
+  readonly clock: Clock
 }
 
-export class Handovers {
+export class Handovers implements Task {
+  readonly name = 'hand-overs'
   /** Called when a wait has ended, so that the responder's table has to be written again. */
   readonly listeners = new Listeners()
   readonly #options: HandoverOptions
@@ -26,7 +28,8 @@ export class Handovers {
   readonly #owners = new Map<string, ReadonlySet<string>>()
   /** The Services and interfaces that wait for the agent, each with its latest request. */
   readonly #waiting = new Map<string, Promise<void>>()
-  readonly #handedOver: Address[] = []
+  readonly #handedOver = new Map<bigint, { readonly address: Address; readonly timer: Timer }>()
+  #isStopped = false
 
   constructor(options: HandoverOptions) {
     this.#options = options
@@ -37,7 +40,7 @@ export class Handovers {
 
   /** `addresses` are those for which this node has answered until now. */
   lost(service: string, { ownerAmong, mayHandOver }: Layer2Decision, addresses: readonly Address[]): void {
-    if (mayHandOver) this.#handedOver.push(...addresses)
+    if (mayHandOver) for (const address of addresses) this.#handOver(address)
     if (this.#options.updateAgentRules && ownerAmong !== undefined) this.#owners.set(service, ownerAmong)
     else this.#owners.delete(service)
   }
@@ -65,8 +68,25 @@ export class Handovers {
   }
 
   /** The addresses that the responder goes on answering for, although they have left its table. */
-  takeHandedOver(): Address[] {
-    return this.#handedOver.splice(0)
+  handedOver(): Address[] {
+    return [...this.#handedOver.values()].map(({ address }) => address)
+  }
+
+  start(): void {}
+
+  stop(): void {
+    this.#isStopped = true
+    for (const { timer } of this.#handedOver.values()) timer.cancel()
+  }
+
+  #handOver(address: Address): void {
+    if (this.#isStopped) return
+    this.#handedOver.get(address.value)?.timer.cancel()
+    const timer = this.#options.clock.after(HANDOVER_MS.answers, () => {
+      this.#handedOver.delete(address.value)
+      this.listeners.notify()
+    })
+    this.#handedOver.set(address.value, { address, timer })
   }
 
   async #wait(key: string, cause: HandoverCause): Promise<void> {

@@ -195,7 +195,7 @@ export class Layer2Protocol implements AnnounceProtocol {
       const table = this.#table()
       const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
       const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
-      await responder.update(table, previousOwners, handovers.takeHandedOver())
+      await responder.update(table, previousOwners, handovers.handedOver())
       elections.watchOwnersOf(this.announcedServices())
     } catch (error) {
       this.#dirty = true

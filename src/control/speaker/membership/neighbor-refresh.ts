@@ -7,7 +7,7 @@ import { type Address, isInSubnet } from '../../../core/ip/index.ts'
 import type { AddressScans, Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'
 
 export interface NeighborRefreshOptions {
-  readonly links: Interfaces & AddressScans
+  readonly links: Interfaces & Pick<AddressScans, 'findUnanswered'>
   /** The addresses of the speakers that are silent, and may only be pausing. */
   readonly silent: () => readonly Address[]
 }
