@@ -81,6 +81,7 @@ export class Cluster {
   readonly #actions: Partial<Record<FaultKind, Action>> = {
     'link-down': fault => () => this.#delayAgents(fault),
     'node-hangs': fault => () => this.#delayAgents(fault),
+    'agent-killed': ({ on }) => void this.machine(on[0]!).agent.resetConnections(),
     rollout: () => {
       this.#outdated = [...this.world.setup.nodes]
     },

@@ -4,6 +4,9 @@ import { parseArgs } from 'node:util'
 import { boundMs } from '../framework/guarantees/bounds.ts'
 import { check, type Result } from '../framework/guarantees/index.ts'
 import { clock, report, timeline } from '../framework/guarantees/report.ts'
+import { selectCombinations } from './handovers/combinations.ts'
+import { problemsOf } from './handovers/judge.ts'
+import { play } from './handovers/play.ts'
 import { PAIRS } from './pairs.ts'
 import type { Scenario } from './scenario.ts'
 import { FIXED_SEEDS, optionsOf, scenarioOf } from './seeds.ts'
@@ -14,13 +17,16 @@ const USAGE = `usage: npm run simulate -- --seed N [--timeline]               on
        npm run simulate -- [--seed N] --minutes M | --runs R   consecutive seeds, by default from a random one
        npm run simulate -- --ci | --release                    the fixed seeds of CI, or of a release
        npm run simulate -- --pairs                             each lasting fault with each short one
-       npm run simulate -- --pair NAME [--timeline]            one of those`
+       npm run simulate -- --pair NAME [--timeline]            one of those
+       npm run simulate -- --handovers sample | all            each hand-over with each second fault, at each offset
+       npm run simulate -- --handovers PREFIX [--timeline]     those whose name begins so, such as flap/killed-agent`
 
 type Run = Result & { readonly seed: number; readonly ms: number }
 
 const values = readArguments()
 const first = Number(values.seed ?? randomInt(1e9))
 if (values.pairs) await runPairs()
+else if (values.handovers !== undefined) await runHandovers(values.handovers, values.timeline)
 else if (values.ci || values.release) await runMany(FIXED_SEEDS[values.ci ? 'ci' : 'release'])
 else if (values.minutes !== undefined || values.runs !== undefined) await runMany(consecutiveSeeds())
 else {
@@ -38,6 +44,7 @@ function readArguments() {
         minutes: text,
         runs: text,
         pair: text,
+        handovers: text,
         timeline: flag,
         ci: flag,
         release: flag,
@@ -48,6 +55,8 @@ function readArguments() {
       throw new Error('--ci, --release and --pairs take no other flag')
     if (values.pair !== undefined && !PAIRS.has(values.pair))
       throw new Error('--pair must be a name from pairs.ts, such as cannot-send/pause/3/defaults')
+    if (values.handovers !== undefined && selectCombinations(values.handovers).length === 0)
+      throw new Error('--handovers must be sample, all, or the beginning of a name from handovers/combinations.ts')
     if (!/^\d{1,10}$/.test(values.seed ?? '0')) throw new Error('--seed must be a number of up to ten digits')
     for (const name of ['minutes', 'runs'] as const)
       if (!(Number(values[name] ?? 1) > 0)) throw new Error(`--${name} must be a number above 0`)
@@ -90,6 +99,19 @@ async function runPairs(): Promise<void> {
   }
   console.log(`${PAIRS.size} pairs, ${failed.length} failed`)
   if (failed[0] !== undefined) await runOne(failed[0])
+}
+
+async function runHandovers(selection: string, showsTimeline = false): Promise<void> {
+  const combinations = selectCombinations(selection)
+  let failed = 0
+  for (const combination of combinations) {
+    const problems = problemsOf(combination, await play(combination, showsTimeline ? console.log : undefined))
+    if (problems.length === 0) continue
+    console.log(`✖ ${combination.name}: ${problems.join('; ')}`)
+    failed++
+  }
+  console.log(`${combinations.length} combinations, ${failed} failed`)
+  if (failed > 0) process.exitCode = 1
 }
 
 function* consecutiveSeeds(): Iterable<number> {

@@ -68,6 +68,9 @@ type ScriptedKind =
   | 'api-server-stopped'
   /** A stateless filter drops what the nodes `on` send to one port of the nodes `towards`. Only in the simulation. */
   | 'port-closed'
+  /** The node agent is in a crash loop, or gets no processor. Its rules stay in the kernel. Only in the simulation. */
+  | 'agent-killed'
+  | 'agent-frozen'
 
 /** What nodes send to each other. Heartbeats and memberlist's UDP use the same port at both ends. */
 export const PORTS = ['heartbeats', 'memberlist-udp', 'memberlist-tcp', 'kubelet', 'kube-proxy', 'ping'] as const

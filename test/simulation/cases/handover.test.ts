@@ -5,8 +5,7 @@ import { CombinedMembership } from '../../../src/control/speaker/membership/inde
 import { HANDOVER_MS } from '../../../src/ports/index.ts'
 import { linkFlap, pause } from '../../framework/faults/short-faults.ts'
 import { check } from '../../framework/guarantees/index.ts'
-import { NeighborHost } from '../network/neighbor-host.ts'
-import { isToAll } from '../network/segment.ts'
+import { Answers, longestMs, type Round } from '../client/answers.ts'
 import { HIGH_AVAILABILITY, plainSetup, servicePlan } from '../setup.ts'
 import { simulate } from '../simulate.ts'
 import { Trial } from './trial.ts'
@@ -19,25 +18,13 @@ const MIXED = Array.from({ length: 24 }, (_, i) => ({
   ...(i % 2 && { loses: 'UDP flows' as const }),
 }))
 
-/** Asks for all addresses again and again. Returns the longest times for which one had no answer, or several. */
+/** Returns the longest times for which an address had no answer, or several. */
 async function watchAnswers(ms: number, { world }: Trial): Promise<{ gapMs: number; overlapMs: number }> {
-  const addresses = world.setup.services.flatMap(service => service.addresses)
-  const observer = new NeighborHost('observer', world.segment, addresses)
-  const rounds = new Map(addresses.map(address => [address, '']))
-  /** By address: the nodes that have answered in this round. */
-  const replies = new Map<string | undefined, Set<string>>()
-  world.segment.attach('observer', frame => {
-    if (!isToAll(frame)) replies.getOrInsert(observer.read(frame)?.address, new Set()).add(frame.from)
-  })
-  for (let passed = 0; passed < ms; passed += INTERVAL_MS) {
-    for (const address of addresses) observer.request(address)
-    await world.run(INTERVAL_MS)
-    for (const [address, counts] of rounds) rounds.set(address, counts + (replies.get(address)?.size ?? 0))
-    replies.clear()
-  }
-  const longestMs = (pattern: RegExp) =>
-    INTERVAL_MS * Math.max(0, ...([...rounds.values()].join().match(pattern) ?? []).map(({ length }) => length))
-  return { gapMs: longestMs(/0+/g), overlapMs: longestMs(/[2-9]+/g) }
+  const answers = new Answers(world, INTERVAL_MS)
+  await answers.watch(ms)
+  const worstMs = (matches: (round: Round) => boolean) =>
+    Math.max(...answers.addresses.map(address => longestMs(answers.roundsOf(address), INTERVAL_MS, matches)))
+  return { gapMs: worstMs(({ nodes }) => nodes.length === 0), overlapMs: worstMs(({ nodes }) => nodes.length > 1) }
 }
 
 async function expectSeamless(ms: number, trial: Trial, maxGapMs = 0): Promise<void> {

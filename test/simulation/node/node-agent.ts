@@ -1,6 +1,6 @@
 /**
  * The node agent, as its speaker and the clients see it. Its rules pass on the connections of another node only after
- * that node's claim has arrived, and the agent has had a processor to read it.
+ * that node's agent has sent its claim, and this agent has had a processor to read it.
  */
 import { AGENT_KEEPING_HOLD_MS, AGENT_KEEPING_PATH, AGENT_RULES_PATH, agentKeeping } from '../../../src/api/index.ts'
 import type { Clock, DatagramSocket, Stream, StreamEvents, StreamTarget } from '../../../src/ports/index.ts'
@@ -18,6 +18,8 @@ export class NodeAgent {
   readonly #node: string
   /** By node and address: how far the claim has come. */
   readonly #claims = new Map<string, 'sent' | 'arrived' | 'installed'>()
+  /** Each of these ends a connection of the speaker. */
+  readonly #connections = new Set<() => void>()
   /** Until then the process gets no processor. */
   #delayedUntilMs = 0
 
@@ -27,11 +29,25 @@ export class NodeAgent {
   }
 
   get #runs(): boolean {
-    return this.#world.now >= this.#delayedUntilMs && this.#world.faults.runsPrograms(this.#node)
+    const { now, faults } = this.#world
+    return now >= this.#delayedUntilMs && faults.runsPrograms(this.#node) && !this.#hasFailed(this.#node)
+  }
+
+  get #isKilled(): boolean {
+    return this.#world.faults.hit(this.#node, 'agent-killed')
+  }
+
+  #hasFailed(node: string): boolean {
+    return this.#world.faults.hit(node, 'agent-killed', 'agent-frozen')
   }
 
   delay(ms: number): void {
     this.#delayedUntilMs = this.#world.now + ms
+  }
+
+  /** The connections of a process end with it. */
+  resetConnections(): void {
+    for (const reset of this.#connections) reset()
   }
 
   /** The other node has a connection to the address. */
@@ -39,7 +55,7 @@ export class NodeAgent {
     const claim = `${holder} ${address}`
     if (this.#claims.has(claim)) return
     this.#claims.set(claim, 'sent')
-    const arrives = () => this.#world.faults.reach(holder, this.#node)
+    const arrives = () => this.#world.faults.reach(holder, this.#node) && !this.#hasFailed(holder)
     const install = () => this.#claims.set(claim, 'installed')
     // A claim that is lost is repeated once a tick.
     this.#after(arrives() ? 0 : TICK_MS, arrives, () => {
@@ -54,20 +70,20 @@ export class NodeAgent {
 
   /** A request of the node's speaker to the probe port. */
   connect(speaker: Clock, remote: StreamTarget, events: StreamEvents): Stream {
-    let isOpen = true
+    const whileOpen = (run: () => void) => void speaker.after(0, () => this.#connections.has(reset) && run())
+    const reset = () => whileOpen(() => events.closed('connection reset', 'ECONNRESET'))
     const respond = (body: string) =>
-      speaker.after(0, () => {
-        if (isOpen) events.data(Buffer.from(`HTTP/1.0 200 OK\r\n\r\n${body}`))
-        if (isOpen) events.closed('connection closed by peer')
+      whileOpen(() => {
+        events.data(Buffer.from(`HTTP/1.0 200 OK\r\n\r\n${body}`))
+        events.closed('connection closed by peer')
       })
     const write = (request: Uint8Array) => {
       this.#serve(new URL(Buffer.from(request).toString().split(' ')[1]!, 'http://agent'), respond)
       return true
     }
-    const close = () => {
-      isOpen = false
-    }
-    speaker.after(0, () => isOpen && events.connected())
+    const close = () => void this.#connections.delete(reset)
+    this.#connections.add(reset)
+    whileOpen(() => (this.#isKilled ? events.closed('connection refused', 'ECONNREFUSED') : events.connected()))
     return { local: undefined, remote, write, end: close, destroy: close }
   }
 
