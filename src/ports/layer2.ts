@@ -56,7 +56,7 @@ export interface Layer2Responder {
   releaseAddresses(): Promise<{ readonly released: Promise<void> }>
   /** Called when a previous owner answers on no link any more, so that gratuitous packets are sent on all. */
   onPreviousOwnerLost(listener: (node: string) => void): () => void
-  /** The responder has stopped answering for these addresses of `handedOver`, each on one link. */
+  /** Other hosts have sent gratuitous packets for these addresses of `handedOver`, which move the clients. */
   onNewOwners(listener: (heard: readonly NewOwner<Address>[]) => void): () => void
   /**
    * A link is back, and the responder has asked for the addresses that it had on it. It answers for the unanswered ones
@@ -68,8 +68,6 @@ export interface Layer2Responder {
 export interface NewOwner<A> {
   readonly address: A
   readonly interface: string
-  /** It has sent a gratuitous packet, which moves the clients. Otherwise it has only replied to this node. */
-  readonly isGratuitous: boolean
 }
 
 export interface LinkScan<A> {
@@ -114,10 +112,7 @@ export interface ScanMode {
   readonly attempts: number
 }
 
-/**
- * For each address of the scan, the MACs of the hosts that have answered; undefined if no request could be sent. If an
- * interim owner answers in the name of this node, this node's MAC is listed too.
- */
+/** For each address of the scan, the MACs of the hosts that have answered; undefined if no request could be sent. */
 export type ScanResult = readonly (readonly Mac[] | undefined)[]
 
 export interface AddressScans {

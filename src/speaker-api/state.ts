@@ -104,6 +104,8 @@ const speakerVerdict = fields({
   bgp: fields({ ...decision, warnings: reasons, prefixes: texts, peers: texts }),
   /** For the Service's layer 2 addresses. */
   role: z.optional(word<Layer2Role>()),
+  /** Absent if the election alone explains the role. */
+  whyRole: z.optional(reason),
   /** Absent if the node does not answer for the Service. */
   clients: z.optional(clientsView),
   /** Addresses announced now. */
@@ -229,5 +231,5 @@ export type Contact = TypeOf<typeof contact>
 export type SpeakerStateName =
   'Starting' | 'Active' | `Isolated(${'peers' | 'API' | 'address'})` | 'Rejoining' | 'Held' | 'Stopping'
 
-/** `Interim`: it answers for a node whose speaker is absent. `Yielded`: it is elected, and another answers. */
-export type Layer2Role = 'Standby' | 'Interim' | 'Owner' | 'Yielded'
+/** What a node does for a layer 2 address. The speaker's README explains each. */
+export type Layer2Role = 'Standby' | 'HandingOver' | 'Waiting' | 'Yielded' | 'Paused' | 'Interim' | 'Owner'

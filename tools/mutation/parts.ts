@@ -49,9 +49,9 @@ const LISTED: readonly Part[] = [
     tests: tests('src/core/allocator/*', 'src/control/controller/services/*', 'src/control/shared/*'),
   },
   {
-    name: 'yielding',
-    sources: sources('src/control/speaker/layer2/yielding.ts'),
-    tests: tests('src/control/speaker/layer2/yielding*'),
+    name: 'ownership',
+    sources: sources('src/control/speaker/layer2/ownership/*.ts'),
+    tests: tests('src/control/speaker/layer2/**/*'),
   },
   {
     name: 'core',

@@ -2,7 +2,7 @@
 
 import { DataPlaneDetector, httpGet, localGet } from '../../control/shared/data-plane/index.ts'
 import { RetainedNodes, SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
-import { agentRulesUpdater } from '../../control/speaker/forwarding/index.ts'
+import { NodeAgent } from '../../control/speaker/forwarding/index.ts'
 import { composeLayer2 } from '../../control/speaker/layer2/index.ts'
 import { Lifecycle, PauseDetector } from '../../control/speaker/lifecycle/index.ts'
 import { isKubeProxy } from '../../core/kubernetes/data-plane.ts'
@@ -77,7 +77,7 @@ export function composeParts(platform: SpeakerPlatform) {
     pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
     keepsConnections,
-    updateAgentRules: keepsConnections && agent ? agentRulesUpdater(agent, log) : undefined,
+    agent: keepsConnections && agent ? new NodeAgent(agent, log) : undefined,
     repliesWithPreviousMac: flags['reply-with-previous-mac'],
     recorder: platform.recorder,
     metrics: platform.metrics,

@@ -1,5 +1,5 @@
 /** Which node announces a Service by layer 2. */
-import { memoized } from '../collections/memoized.ts'
+import { memoized, memoizedByName } from '../collections/memoized.ts'
 import {
   betterCandidates,
   type Election,
@@ -63,8 +63,8 @@ export interface Layer2Decision {
   readonly hasOwner: boolean
   /** If another node wins: some nodes of which it is one. Finding the winner itself would take long. */
   readonly ownerAmong: ReadonlySet<string> | undefined
-  /** Another node wins, and this one could serve the clients until that node answers. */
-  readonly mayHandOver: boolean
+  /** This node could serve the clients, whichever node wins. */
+  readonly canServe: boolean
   /** The nodes that can serve the Service, also those that are passed over. */
   readonly candidates: ReadonlySet<string>
   readonly dependsOn: Dependency
@@ -106,6 +106,8 @@ interface SilentOwner {
 
 const NO_CANDIDATE: Rank = { wins: false }
 
+/** A speaker keeps such a set for each Service, so they are shared. */
+const setOfOne = memoizedByName((node, _: ClusterState): ReadonlySet<string> => new Set([node]))
 const candidatesIn = memoized((state: ClusterState) => new Layer2Candidates(state))
 /**
  * Caches two placements for each state: one of the addresses with a prefix from a link, and one of the rest. So when a
@@ -183,8 +185,8 @@ export class Layer2Planner {
       losesElection: mayTakeOver && losesElection && silentOwner === undefined,
       winsWithoutRecord: !wins && this.#winsWithoutRecord(node, election, better),
       hasOwner: election.candidates.size > 0,
-      ownerAmong: wins ? undefined : ownerAmong(election, better),
-      mayHandOver: !wins && eligibility.candidates.has(node) && !this.#state.minorities?.has(node),
+      ownerAmong: wins ? undefined : this.#ownerAmong(election, better),
+      canServe: eligibility.candidates.has(node) && !this.#state.minorities?.has(node),
       candidates: eligibility.candidates,
       dependsOn: withheld.size > 0 || silentOwner ? 'all' : dependency,
       withheld,
@@ -265,6 +267,12 @@ export class Layer2Planner {
     if (!election.candidates.has(node)) return NO_CANDIDATE
     const better = betterCandidates(node, election, hash)
     return { wins: better.length === 0, better }
+  }
+
+  #ownerAmong(election: GroupElection, better: Rank['better']): ReadonlySet<string> | undefined {
+    const owner = this.#state.options.balanced ? this.#placedOwner(election) : (keptOwner(election) ?? onlyOf(better))
+    if (owner !== undefined) return setOfOne(owner, this.#state)
+    return election.candidates.size > 0 ? election.candidates : undefined
   }
 
   #winsWithoutRecord(node: string, election: GroupElection, better: Rank['better'] = []): boolean {
@@ -370,11 +378,6 @@ export class Layer2Planner {
     for (const key of services) this.#elections.set(key, election)
     return election
   }
-}
-
-function ownerAmong({ candidates }: GroupElection, better: Rank['better']): ReadonlySet<string> | undefined {
-  if (better?.length === 1) return new Set(better)
-  return candidates.size > 0 ? candidates : undefined
 }
 
 function onlyOf(nodes: readonly string[] | undefined): string | undefined {

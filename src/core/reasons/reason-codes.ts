@@ -104,6 +104,7 @@ export type AnnouncementCode =
   | 'preferredNodeMissing'
   | 'serviceDeleted'
   | 'sharedIPWithServiceSelector'
+  | 'waitingForAgent'
   | 'speakerTooOld'
   | 'speakerWaits'
 

@@ -237,7 +237,6 @@ export class NodeResponder<Arp extends Link, Ndp extends Link> {
     if (reply === undefined) return
     // The Ethernet source is the host that answers. An interim owner names another one.
     this.#scans.noteAnswer(link, reply.target, macFromBytes(frame, 6))
-    if (this.#arp.isOwnMac(reply.mac)) this.#scans.noteAnswer(link, reply.target, reply.mac)
   }
 
   #change(change: TableChange, now: number): void {

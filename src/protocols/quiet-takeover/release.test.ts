@@ -53,9 +53,9 @@ test('for an address that comes back, an earlier release does not matter', () =>
   )
 })
 
-test("the new owner's reply and its first gratuitous packet are news, and the repetitions are not", () => {
+test("the new owner's first gratuitous packet is news, and its reply and the repetitions are not", () => {
   const release = new AddressRelease<string>()
   release.handOver('a', VIP, [1], 0)
   const news = [false, true, true].map(isGratuitous => release.newOwnerHeard(1, 'a', isGratuitous))
-  assert.deepEqual([news, release.isReleased(1, 'a')], [[true, true, false], true])
+  assert.deepEqual([news, release.isReleased(1, 'a')], [[false, true, false], true])
 })

@@ -81,10 +81,10 @@ export class AddressRelease<K> {
       for (const link of links) unsent.add({ link, key, dueMs: nowMs + afterMs })
   }
 
-  /** Another host has said that it has the address. Returns false for the repetitions of its gratuitous packets. */
+  /** Another host has said that it has the address. Returns true for its first gratuitous packet. */
   newOwnerHeard(link: number, key: K, isGratuitous: boolean): boolean {
     const state = this.#state(link, key)
-    const isNews = !state.isAnnounced
+    const isNews = isGratuitous && !state.isAnnounced
     state.isAnnounced ||= isGratuitous
     this.release(link, key)
     return isNews

@@ -59,7 +59,7 @@ export class NeighborResponder<K, L extends Link> {
       ...options,
       addresses: this.#addresses,
       takeovers: this.takeovers,
-      isOwnMac: mac => this.isOwnMac(mac),
+      isOwnMac: mac => this.#interfaces.some(link => link.mac === mac),
     })
   }
 
@@ -75,10 +75,6 @@ export class NeighborResponder<K, L extends Link> {
 
   get addresses(): ReadonlyMap<K, AnnouncedOn> {
     return this.#addresses
-  }
-
-  isOwnMac(mac: string | undefined): boolean {
-    return this.#interfaces.some(link => link.mac === mac)
   }
 
   setInterfaces(interfaces: readonly NetworkInterface[], nowMs: number): void {

@@ -15,7 +15,7 @@ export interface NeighborResponderOptions<K, L extends Link> {
   unwatch?(link: L, key: K): void
   excluded(name: string): boolean
   report(event: ResponderEvent): void
-  /** The address was handed over, and is no longer answered on that interface. */
+  /** The first gratuitous packet of another host has arrived for an address that is handed over. */
   newOwnerHeard?(heard: NewOwner<K>): void
   /** COUNTERS numbers for each slot, only ever added to. */
   counts: Uint32Array

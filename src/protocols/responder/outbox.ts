@@ -143,12 +143,13 @@ export class Outbox<K> {
 
   /**
    * The same for a request of a scan for so many `addresses`. The node may take them all, so by default a scan for many
-   * does not wait.
+   * does not wait. A query for a single one leaves room for the first gratuitous packets of all.
    */
   mayScan(link: number, addresses: number, nowMs: number, isTakingOver: boolean): boolean {
-    const { inspection } = this.#port(link)
+    const { inspection, schedule } = this.#port(link)
     if (inspection === undefined) return this.mayProbe(link, nowMs, isTakingOver)
-    if (addresses <= FEW_ADDRESSES && inspection.freeAt(0) > nowMs) return false
+    const spare = addresses === 1 ? this.#options.addresses() - schedule.countOn(link) : 0
+    if (addresses <= FEW_ADDRESSES && inspection.freeAt(spare) > nowMs) return false
     inspection.count(nowMs)
     return true
   }

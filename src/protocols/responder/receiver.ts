@@ -59,9 +59,8 @@ export class Receiver<K, L extends Link> {
     const { protocol, takeovers, isOwnMac, newOwnerHeard } = this.#options
     const address = protocol.claimed(frame, length, takeovers.handedOver)
     if (address === undefined || isOwnMac(macFromBytes(frame, 6))) return
-    const isGratuitous = !isUnicast(frame)
-    const isNews = takeovers.newOwnerHeard(index, address, isGratuitous)
-    if (isNews) newOwnerHeard?.({ address, interface: on.name, isGratuitous })
+    const hasMovedClients = takeovers.newOwnerHeard(index, address, !isUnicast(frame))
+    if (hasMovedClients) newOwnerHeard?.({ address, interface: on.name })
   }
 
   #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {

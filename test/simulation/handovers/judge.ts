@@ -1,11 +1,13 @@
 /** What clients may see of a hand-over with a second fault. */
+
 import { HANDOVER_MS } from '../../../src/ports/index.ts'
+import { TICK_MS } from '../../../src/protocols/holders/index.ts'
 import type { FaultKind } from '../../framework/faults/kinds.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
 import { problemIf } from '../../framework/guarantees/judge.ts'
 import { longestMs } from '../client/answers.ts'
 import { AGENT_BACK_MS, type Combination } from './combinations.ts'
-import { FORMER, HANDOVERS, NEW } from './kinds.ts'
+import { FORMER, HANDOVERS, type Handover, NEW } from './kinds.ts'
 import { connectsMs, INTERVAL_MS, type Seen } from './play.ts'
 
 type Round = Seen['rounds'][number]
@@ -13,6 +15,8 @@ type Round = Seen['rounds'][number]
 const AGENT_FAULTS: FaultKind[] = ['agent-killed', 'agent-frozen']
 /** An agent may confirm its rules just before it fails. The address then moves within this time. */
 const CONFIRMED_MS = 100
+/** The client has its first connection this long after it has begun. */
+const FIRST_CONNECTION_MS = 400
 
 export function problemsOf(combination: Combination, seen: readonly Seen[]): string[] {
   return seen.flatMap(one =>
@@ -42,9 +46,14 @@ function gaps(combination: Combination, { service, rounds }: Seen): string[] {
     (service.loses !== undefined && atMs >= deathMs && atMs < deathMs + boundMs('pause-wait')) ||
     (missesChange(combination, NEW) && atMs >= HANDOVER_MS.answers)
   const ms = longestMs(rounds, INTERVAL_MS, round => round.nodes.length === 0 && !isExcused(round))
-  const waitsForAgent = beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity
-  const bound = deathMs < Infinity && !waitsForAgent ? 'served-crash' : 'always-answered'
+  const bound = deathMs < Infinity ? boundAfterDeath(combination) : 'always-answered'
   return problemIf(ms > boundMs(bound), `has no answer for ${ms} ms`)
+}
+
+function boundAfterDeath(combination: Combination) {
+  if (beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity) return 'always-answered'
+  // A speaker that has just started has never heard the dead node, and cannot confirm its silence.
+  return combination.handover === HANDOVERS.start ? 'served-return' : 'served-crash'
 }
 
 function twoOwners(combination: Combination, { rounds }: Seen): string[] {
@@ -53,13 +62,18 @@ function twoOwners(combination: Combination, { rounds }: Seen): string[] {
   return problemIf(ms > boundMs(isOutdated ? 'one-owner-outdated' : 'one-owner'), `has two owners for ${ms} ms`)
 }
 
+/** The former owner's agent sends a claim soon after the first connection, and repeats it once a tick if it is lost. */
+function claimsArriveMs(handover: Handover): number {
+  return handover.needsApi ? connectsMs(handover) + FIRST_CONNECTION_MS : TICK_MS
+}
+
 /** Connections can be kept only if both nodes live, and the agent of the node that has them has told the other one. */
 function resets(combination: Combination, { service, resetBy }: Seen): string[] {
   const { handover, second } = combination
   const mustMove = handover === HANDOVERS.drain && beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity
-  const isUntold = (node: string) => beginOf(combination, node, ...AGENT_FAULTS) <= connectsMs(handover)
+  const isUntold = beginOf(combination, FORMER, ...AGENT_FAULTS) < claimsArriveMs(handover)
   const hasDeath = second.some(({ kind }) => kind === 'reboot')
-  if (service.loses !== undefined || hasDeath || mustMove || isUntold(FORMER)) return []
+  if (service.loses !== undefined || hasDeath || mustMove || isUntold) return []
   return problemIf(resetBy.length > 0, `has connections reset by ${resetBy.join()}`)
 }
 

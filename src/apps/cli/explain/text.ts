@@ -59,10 +59,10 @@ function stateLines(views: readonly ServiceView[]): string[] {
   const known = views.filter(({ speaker }) => speaker.state !== undefined)
   const groups = groupBy(known, ({ speaker, verdict }) => [speaker.state, verdict?.role].filter(Boolean).join(', '))
   const entries = [...groups].map(([state, group]) => `${group.map(({ node }) => node).join(', ')}: ${state}`)
-  const clients = known.flatMap(({ node, verdict }) =>
-    verdict?.clients ? `  ${node} says: ${verdict.clients.message}` : [],
+  const remarks = known.flatMap(({ node, verdict }) =>
+    [verdict?.whyRole, verdict?.clients].flatMap(remark => (remark ? `  ${node} says: ${remark.message}` : [])),
   )
-  return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`, ...clients]
+  return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`, ...remarks]
 }
 
 function explainedText(explained: Explained, forecast: Forecast | undefined): string {

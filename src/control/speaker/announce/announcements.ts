@@ -14,8 +14,8 @@ import {
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Service } from '../../../core/kubernetes/service.ts'
 import type { Reason } from '../../../core/reasons/reason.ts'
-import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
-import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome } from './protocol.ts'
+import type { ClientsView } from '../../../speaker-api/index.ts'
+import type { AnnouncePlanner, AnnounceProtocol, Role } from './protocol.ts'
 import type { Report } from './report.ts'
 
 export const DELETED: Reason = {
@@ -97,12 +97,8 @@ export class Announcements {
     return addresses.flatMap(({ failure }) => failure ?? [])
   }
 
-  /** The addresses of a Service have the same role, unless only some of them are yielded. */
-  roleOf(service: string, election: ElectionOutcome): Layer2Role {
-    const layer2 = this.#decidedBy('layer2')
-    const addresses = layer2?.current.get(service)?.addresses ?? []
-    const roles = addresses.map(address => layer2?.protocol.roleOf?.(service, election, address).name)
-    return roles.includes('Yielded') ? 'Yielded' : (roles[0] ?? 'Standby')
+  roleOf(service: string): Role | undefined {
+    return this.#decidedBy('layer2')?.protocol.roleOf?.(service)
   }
 
   clientsOf(service: string): ClientsView | undefined {
@@ -154,7 +150,10 @@ export class Announcements {
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
     this.withdraw(service, reason)
-    for (const { dependencies } of this.#protocols) dependencies.delete(service)
+    for (const { protocol, dependencies } of this.#protocols) {
+      dependencies.delete(service)
+      protocol.forget?.(service)
+    }
     this.#standby.delete(service)
     const protocols = this.#protocols.map(({ protocol }) => protocol.name)
     this.#report.nothingToAnnounce(service, protocols, reason)

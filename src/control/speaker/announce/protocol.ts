@@ -1,10 +1,4 @@
-import type {
-  Admitted,
-  AnnouncedAs,
-  Announcement,
-  ClusterState,
-  NotAnnounced,
-} from '../../../core/announcement/index.ts'
+import type { Admitted, Announcement, ClusterState, NotAnnounced } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
 import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ClientsView, Layer2Role } from '../../../speaker-api/index.ts'
@@ -21,8 +15,10 @@ export interface AnnounceProtocol {
   /** Called after the commit that followed `setBalancer`, for work that clients need not wait for. */
   reportBalancer?(service: string): void
   deleteBalancer(service: string): void
-  /** Layer 2 only: what this node does for one address of the Service, and why. */
-  roleOf?(service: string, election: ElectionOutcome, announced: AnnouncedAs): Role
+  /** The Service is gone, or has no address to announce. */
+  forget?(service: string): void
+  /** Layer 2 only: what this node does for the addresses of the Service, and why. */
+  roleOf?(service: string): Role
   /** Layer 2 only: where the clients are. Undefined if this node does not answer for the Service. */
   clientsOf?(service: string): ClientsView | undefined
   /** Called before a commit if no decision is older than the last `prepare`. */
@@ -31,8 +27,8 @@ export interface AnnounceProtocol {
   commit(): Promise<void>
   /** The listener is called when every Service must be processed again, e.g. because interfaces changed. */
   subscribe(listener: () => void): () => void
-  /** The listener is called when `commit` has work to do, although no decision has changed. */
-  onCommitDue?(listener: () => void): () => void
+  /** The listener gets Services that must be decided again. It gets none if only `commit` has work to do. */
+  onOutdated?(listener: (services: readonly string[]) => void): () => void
   /** Withdraws everything and resolves when it is withdrawn. */
   stop(): Promise<void>
 }
@@ -42,15 +38,8 @@ export interface AnnouncePlanner {
   shouldAnnounce(admitted: Admitted): Announcement | NotAnnounced
 }
 
-/** The result of the election for this node. */
-export interface ElectionOutcome {
-  readonly announces: boolean
-  /** Never empty. */
-  readonly reasons: () => readonly Reason[]
-}
-
 export interface Role {
   readonly name: Layer2Role
-  /** A function, because the election's reasons need the order of all candidates, which takes long to compute. */
-  readonly reason: () => Reason
+  /** Absent if the election alone explains it. */
+  readonly reason?: Reason
 }

@@ -93,7 +93,8 @@ export class Report {
   }
 
   failed(service: Service, protocol: string, { address, reason }: Step & { kind: 'fail' }): void {
-    if (reason.code === 'addressOfNode') return // that node serves it, so nothing has failed
+    // Another node serves the address, as it should.
+    if (['addressOfNode', 'waitingForAgent', 'electionLost'].includes(reason.code)) return
     const { interfaces, localInterfaces } = address
     this.#options.log.warn({
       op: 'SetBalancer',

@@ -123,7 +123,7 @@ export class SpeakerController implements Task {
       membership.subscribe(() => this.#clusterChanged()),
       this.#options.lifecycle.subscribe(['waitsForOthers', 'standing'], () => this.#clusterChanged()),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
-      ...protocols.map(protocol => protocol.onCommitDue?.(() => this.#queue.add(PASS))),
+      ...protocols.map(protocol => protocol.onOutdated?.(services => this.#decideAgain(services))),
     )
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
     void Promise.all([...lists, this.#whenForwardingKnown(), leases?.whenKnown()]).then(() => {
@@ -252,6 +252,11 @@ export class SpeakerController implements Task {
     if (!differs) return
     this.#updates.inc()
     this.#clusterChanged()
+  }
+
+  #decideAgain(services: readonly string[]): void {
+    this.#passes.outdate(services)
+    this.#queue.add(PASS)
   }
 
   #clusterChanged(): void {

@@ -7,8 +7,8 @@ import { type Gauge, type Metrics, SPEAKER_METRICS } from '../../../ports/index.
 /** What each protocol decided for a Service. */
 export type Outcomes = readonly (readonly [protocol: string, outcome: Announcement | NotAnnounced])[]
 
-/** Another node was elected. This is normal, and would need a series for nearly every Service on every node. */
-const NORMAL = 'electionLost'
+/** Another node was elected, or is handing over. This is normal, and would need series for nearly every Service. */
+const NORMAL: readonly (string | undefined)[] = ['electionLost', 'waitingForAgent']
 /** The node could serve the Service, but its address has to be on other nodes, which cannot. */
 const LEFT_OUT: readonly (string | undefined)[] = ['noCommonNode', 'ownNodeCannotAnnounce']
 
@@ -37,7 +37,7 @@ export class Unannounced {
     const causes = new Map(outcomes.map(([protocol, outcome]) => [protocol, causeOf(outcome)]))
     const advertised = [...causes].filter(([, cause]) => cause !== 'notAdvertised')
     for (const [protocol, cause] of causes) {
-      const isHidden = cause === NORMAL || (cause === 'notAdvertised' && advertised.length > 0)
+      const isHidden = NORMAL.includes(cause) || (cause === 'notAdvertised' && advertised.length > 0)
       this.#set(protocol, service, isHidden ? undefined : cause)
     }
     const warning = advertised.every(([, cause]) => cause === 'nodeLabeledExcludeBalancers')

@@ -57,9 +57,9 @@ export function verdictOf(
   }
   const layer2 = explainLayer2(service, state, [node]).nodes[0]!
   const [bgp = noBgp(node)] = explainBgp(service, state, [node]).nodes
-  const role = announcements.roleOf(service.key, { announces: layer2.announces, reasons: () => layer2.reasons })
+  const role = announcements.roleOf(service.key)
   const clients = announcements.clientsOf(service.key)
-  return { layer2: withFailures(layer2, failures), bgp, role, clients, announced }
+  return { layer2: withFailures(layer2, failures), bgp, role: role?.name, whyRole: role?.reason, clients, announced }
 }
 
 /** An elected node without a usable interface does not announce. */

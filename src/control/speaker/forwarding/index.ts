@@ -1,7 +1,7 @@
 export { agentProblemsReport } from './agent-problems.ts'
-export { agentRulesUpdater, type UpdateAgentRules } from './agent-rules.ts'
 export { CHECK_INTERVAL_MS, ForwardingCheck } from './check.ts'
 export { keepingCheck } from './keeping.ts'
 export { healthProblem, primaryAddress } from './kube-proxy.ts'
+export { NodeAgent } from './node-agent.ts'
 export { passingCheck } from './passing.ts'
 export { GRACE_MS } from './verdict.ts'

@@ -59,6 +59,10 @@ function announce(service: string, ...ips: string[]): void {
   layer2.setBalancer(service, { pool: 'p', addresses })
   layer2.reportBalancer(service)
 }
+function withdraw(service: string): void {
+  layer2.deleteBalancer(service)
+  layer2.forget(service)
+}
 const hear = (ip = VIP, count = 1, mac = MAC) => claims.receive({ ip, mac, interface: 'eth0', count })
 const detected = () => metrics.series.get(`metallb_layer2_conflicts_detected{ip="${VIP}"}`)
 
@@ -111,7 +115,7 @@ test('a claim by the next owner just before a takeover is no conflict, also if t
   clock.advance(TAKEOVER_MS)
   hear()
   clock.advance(TAKEOVER_MS - 1)
-  layer2.deleteBalancer('default/web')
+  withdraw('default/web')
   hear()
   announce('default/web', VIP)
   clock.advance(3 * REPEAT_MS)
@@ -123,7 +127,7 @@ test('a conflict about a shared address is an event on each Service, as long as 
   clock.advance(TAKEOVER_MS)
   announce('default/web', VIP, '2001:db8::1')
   hear()
-  layer2.deleteBalancer('default/web')
+  withdraw('default/web')
   announce('default/web', VIP)
   clock.advance(TAKEOVER_MS)
   assert.deepEqual(recorder.events, [EVENT, EVENT])
@@ -149,7 +153,7 @@ test('claims are counted by MAC, in a limited number of series that end with the
   assert.equal(series().length, 17)
   assert.deepEqual(series()[0], [`metallb_layer2_conflicts_total{ip="${VIP}",mac="02:00:00:00:01:00"}`, 2])
   assert.deepEqual(series().at(-1), [`metallb_layer2_conflicts_total{ip="${VIP}",mac="other"}`, 8])
-  layer2.deleteBalancer('default/web')
+  withdraw('default/web')
   assert.deepEqual(series(), [])
 })
 
@@ -230,7 +234,7 @@ test('a speaker that yields an address that both announced asks the other to rep
     clock.advance(TAKEOVER_MS)
     hear(VIP, 1, SPEAKER)
     clock.advance(bothMs)
-    layer2.deleteBalancer('default/web')
+    withdraw('default/web')
     assert.equal(requests, expected)
   }
 })
@@ -241,7 +245,7 @@ test('a speaker that announces again while it yields a Service leaves out its ad
   clock.advance(TAKEOVER_MS)
   hear(VIP, 1, SPEAKER)
   clock.advance(TAKEOVER_MS)
-  layer2.deleteBalancer('default/web')
+  withdraw('default/web')
   clock.advance(3 * REPEAT_MS)
   assert.deepEqual([claims.reannounced, clock.armed], [[VIP, '2001:db8::1', '192.168.1.241'], 0])
 })
@@ -260,7 +264,7 @@ test('a claim on an interface on which the address is not announced is no confli
 test('after a partition, a speaker announces again what it owns, unless it has stopped', () => {
   announce('default/web', VIP)
   lifecycle.announceAgain.notify()
-  layer2.deleteBalancer('default/web')
+  withdraw('default/web')
   lifecycle.announceAgain.notify()
   announce('default/web', VIP)
   stop()

@@ -22,11 +22,13 @@ import {
 import type { Lifecycle } from '../lifecycle/index.ts'
 import { type ClientTracker, DURATIONS } from './clients/index.ts'
 import { facesClients } from './local-links.ts'
+import type { Ownership } from './ownership/index.ts'
 import type { Layer2Protocol } from './protocol.ts'
 
 export interface ConflictWatchOptions {
   readonly node: string
-  readonly layer2: Layer2Protocol
+  readonly layer2: Pick<Layer2Protocol, 'announcedOn'>
+  readonly ownership: Pick<Ownership, 'entries' | 'withdrawals'>
   readonly claims: Pick<AddressClaims, 'onClaim'>
   readonly clients: Pick<ClientTracker, 'send' | 'expectsClaim'>
   /** Tells whether a MAC belongs to another speaker. */
@@ -80,9 +82,6 @@ export class ConflictWatch implements Task {
   readonly #claims: Counter
   /** By address: the MACs that have their own time series. */
   readonly #claimants = new Map<string, Set<string>>()
-  /** By address: since when each Service is announced with it. */
-  readonly #holders = new Map<string, Map<string, number>>()
-  readonly #addresses = new Map<string, readonly string[]>()
   readonly #conflicts = new Map<string, Conflict>()
   readonly #subscriptions = new Subscriptions()
 
@@ -93,9 +92,9 @@ export class ConflictWatch implements Task {
   }
 
   start(): void {
-    const { layer2, claims, lifecycle } = this.#options
+    const { ownership, claims, lifecycle } = this.#options
     this.#subscriptions.add(
-      layer2.onChange(service => this.#follow(service)),
+      ownership.withdrawals.add(address => this.#release(formatAddress(address))),
       claims.onClaim(claim => this.#receive(claim)),
       lifecycle.onAnnounceAgain(() => this.#restartConflictsWithSpeakers()),
     )
@@ -107,14 +106,8 @@ export class ConflictWatch implements Task {
     this.#conflicts.clear()
   }
 
-  /** For how long this node has announced the address; undefined if it does not. */
-  announcedForMs(ip: string): number | undefined {
-    const holders = this.#holders.get(ip)
-    return holders && this.#options.clock.monotonic() - Math.min(...holders.values())
-  }
-
-  #servicesOf(ip: string): string[] {
-    return [...this.#holders.get(ip)!.keys()]
+  #servicesOf(ip: string): readonly string[] {
+    return this.#options.ownership.entries.get(parseAddress(ip)!)?.services ?? []
   }
 
   /**
@@ -131,38 +124,17 @@ export class ConflictWatch implements Task {
     }
   }
 
-  #follow(service: string): void {
-    const { layer2, lifecycle, clock } = this.#options
-    const before = this.#addresses.get(service) ?? []
-    const after = layer2.addressesOf(service).map(formatAddress)
-    const ended = before.filter(ip => !after.includes(ip)).flatMap(ip => this.#release(ip, service))
-    for (const ip of after) {
-      const holders = this.#holders.getOrInsertComputed(ip, () => new Map<string, number>())
-      if (!holders.has(service)) holders.set(service, clock.monotonic())
-    }
-    if (after.length === 0) this.#addresses.delete(service)
-    else this.#addresses.set(service, after)
-    // Clients may have heard this node last, and the other speaker does not learn that this one gives up. This comes
-    // last, because the lifecycle may call back at once.
-    if (ended.some(({ isContested }) => isContested)) lifecycle.send('reannounce all speakers')
-  }
-
-  /** Returns the conflicts that end because no Service has the address any more. */
-  #release(ip: string, service: string): Conflict[] {
-    const holders = this.#holders.get(ip)
-    holders?.delete(service)
-    if (holders?.size !== 0) return []
-    this.#holders.delete(ip)
+  #release(ip: string): void {
     for (const mac of this.#claimants.get(ip) ?? []) this.#claims.remove({ ip, mac })
     this.#claimants.delete(ip)
-    const ended: Conflict[] = []
-    for (const [key, conflict] of this.#conflicts) {
-      if (conflict.claim.ip !== ip) continue
+    const ended = [...this.#conflicts].filter(([, { claim }]) => claim.ip === ip)
+    for (const [key, conflict] of ended) {
       conflict.timer.cancel()
       this.#conflicts.delete(key)
-      ended.push(conflict)
     }
-    return ended
+    // Clients may have heard this node last, and the other speaker does not learn that this one gives up. This comes
+    // last, because the lifecycle may call back at once.
+    if (ended.some(([, { isContested }]) => isContested)) this.#options.lifecycle.send('reannounce all speakers')
   }
 
   /** Another network may use the same address. */
@@ -183,10 +155,10 @@ export class ConflictWatch implements Task {
   }
 
   #receive(claim: AddressClaim): void {
-    const heldMs = this.announcedForMs(claim.ip)
-    if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
-    if (this.#showsOwnFault(claim)) return
-    const { membership, clients, clock } = this.#options
+    const { ownership, membership, clients, clock } = this.#options
+    const state = ownership.entries.get(parseAddress(claim.ip)!)?.state
+    if (state?.at !== 'answering' || clock.monotonic() - state.sinceMs < TAKEOVER_MS) return
+    if (!this.#isOnAnnouncedLink(claim) || this.#showsOwnFault(claim)) return
     const heardFrom = membership.speakerOf?.(claim.mac)
     if (heardFrom === undefined && !this.#hasMemberWithoutMacs())
       clients.send(this.#servicesOf(claim.ip), { kind: 'host claimed', mac: claim.mac })

@@ -32,13 +32,19 @@ export function uplinkMacs({ interfaces, excludes }: LinkOptions, named: readonl
   return [...new Set(uplinks.flatMap(({ mac }) => mac ?? []))]
 }
 
-/**
- * Whether clients of the address are on the link with this name. Speakers announce on all their links, and one that is
- * heard only on a management network may reach no client.
- */
+export function usableLinks({ interfaces, excludes }: LinkOptions): NetworkInterface[] {
+  return interfaces.current().filter(link => !excludes(link.name) && isUsable(link))
+}
+
+/** The links in the subnet of the address. If there is none, its clients may be on any. */
+export function linksToClients(links: readonly NetworkInterface[], address: Address): readonly NetworkInterface[] {
+  const inSubnet = links.filter(link => isInSubnet(address, link))
+  return inSubnet.length === 0 ? links : inSubnet
+}
+
+/** Speakers announce on all their links, and one that is heard only on a management network may reach no client. */
 export function facesClients(interfaces: Pick<Interfaces, 'current'>, name: string, address: Address): boolean {
-  const inSubnet = interfaces.current().filter(link => isInSubnet(address, link))
-  return inSubnet.length === 0 || inSubnet.some(link => link.name === name)
+  return linksToClients(interfaces.current(), address).some(link => link.name === name)
 }
 
 /** Whether the responder answers on the interface, and it can carry packets now. */

@@ -44,7 +44,9 @@ test('a speaker that stops answers until its addresses are taken over', async ()
 })
 
 test('a paused link is left out also where an advertisement names it', async () => {
-  const { announce } = open({ lifecycle: new FakeLifecycle().set({ pausedLinks: ['eth0'] }) })
+  const lifecycle = new FakeLifecycle()
+  const { announce } = open({ lifecycle })
+  lifecycle.set({ pausedLinks: ['eth0'] })
   assert.deepEqual(await announce('web', 'eth0', 'eth1'), [`${IP} eth1`])
 })
 
@@ -103,8 +105,9 @@ test('a pause reaches the responder although no announcement changes', async () 
 })
 
 test('a link resumes only when the pass has finished, although a takeover commits earlier', async () => {
-  const lifecycle = new FakeLifecycle().set({ pausedLinks: ['eth0'] })
+  const lifecycle = new FakeLifecycle()
   const { layer2, responder, announce } = open({ lifecycle })
+  lifecycle.set({ pausedLinks: ['eth0'] })
   layer2.prepare(config())
   lifecycle.set({ pausedLinks: [] })
   layer2.prepare(config())

@@ -14,18 +14,16 @@ import {
 } from '../../../core/announcement/index.ts'
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
 import type { Config } from '../../../core/config/index.ts'
-import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import type { Address } from '../../../core/ip/index.ts'
+import type { Reason } from '../../../core/reasons/reason.ts'
 import type { AnnouncedAddress, Layer2Responder, LinkPublisher } from '../../../ports/index.ts'
 import type { ClientsView } from '../../../speaker-api/index.ts'
-import type { AnnouncePlanner, AnnounceProtocol, ElectionOutcome, Role } from '../announce/index.ts'
+import type { AnnouncePlanner, AnnounceProtocol, Role } from '../announce/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
-import { type ClientTracker, type ElectionEvents, isBecauseOf, isStaying, previousOwnersOf } from './clients/index.ts'
-import type { Handovers } from './handovers.ts'
+import { type ClientTracker, type ElectionEvents, isBecauseOf, isStaying } from './clients/index.ts'
 import { type LinkOptions, localInterfaces, uplinkMacs } from './local-links.ts'
+import { type Entry, type Ownership, roleOf, type State } from './ownership/index.ts'
 import type { PendingGratuitous } from './pending-gratuitous.ts'
-import { answers, roleOf } from './role.ts'
-import type { UnansweredAddresses } from './unanswered.ts'
-import type { Yielding } from './yielding.ts'
 
 export interface Layer2Options extends LinkOptions {
   readonly node: string
@@ -34,15 +32,13 @@ export interface Layer2Options extends LinkOptions {
   readonly membership: LinkPublisher
   readonly clients: ClientTracker
   readonly elections: ElectionEvents
-  readonly handovers: Handovers
+  readonly ownership: Ownership
   readonly gratuitous: PendingGratuitous
-  /** Leaves addresses to other speakers while this one may decide on stale information. */
-  readonly yielding: Yielding
-  /** Pauses links after a network fault. */
   readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
-  /** Finds addresses that nobody answers for while this speaker cannot reach the API server. */
-  readonly unanswered: UnansweredAddresses
 }
+
+/** Of the addresses of a Service, this node has taken only those for which nobody answers. */
+const NOT_TAKEN: Reason = { code: 'electionLost', message: 'another node answers for this address of the service' }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
 export class Layer2Protocol implements AnnounceProtocol {
@@ -53,25 +49,20 @@ export class Layer2Protocol implements AnnounceProtocol {
   readonly #elsewhere = new Listeners<string>()
   /** Interfaces that advertisements select, on any node. */
   #named: readonly string[] = []
-  /**
-   * The links on which nothing is announced. A link is added at once, but removed only at the end of a pass: while it
-   * was cut off, this node has elected itself for addresses that it must give up first.
-   */
-  #paused: ReadonlySet<string> = new Set()
-  #pausedAfterPass: ReadonlySet<string> = new Set()
+  /** The links that were paused when the decisions of this pass began. */
+  #pausedLinks: readonly string[] = []
   /** As in the last election. */
   #nodes: ClusterState['nodes'] = new Map()
   /** The members for which all Services were last decided. */
   #members: ClusterState['members']
   /** The speaker has yet to decide on all Services without being held. */
   #isJoining = true
-  #dirty = false
   #released: Promise<void> | undefined
 
   constructor(options: Layer2Options) {
     this.#options = options
     options.clients.tableChanges.add(service => {
-      this.#dirty = true
+      options.ownership.look(service)
       this.#listeners.notify(service)
     })
   }
@@ -79,94 +70,70 @@ export class Layer2Protocol implements AnnounceProtocol {
   prepare({ l2Advertisements }: Config): void {
     this.#named = namedInterfaces(l2Advertisements)
     this.#publish()
-    this.#pausedAfterPass = new Set(this.#options.lifecycle.conduct.pausedLinks)
-    this.#pause(new Set([...this.#paused, ...this.#pausedAfterPass]))
+    this.#pausedLinks = this.#options.lifecycle.conduct.pausedLinks
   }
 
   finish(state: ClusterState): void {
     this.#members = state.members
     this.#isJoining &&= state.held?.has(this.#options.node) === true
-    for (const name of this.#paused.difference(this.#pausedAfterPass)) this.#options.handovers.linkReturned(name)
-    this.#pause(this.#pausedAfterPass)
-  }
-
-  #pause(paused: ReadonlySet<string>): void {
-    if ([...paused].join() !== [...this.#paused].join()) this.#dirty = true
-    this.#paused = paused
+    this.#options.ownership.observer.resumeLinksExcept(this.#pausedLinks)
   }
 
   planner(state: ClusterState): AnnouncePlanner {
     const planner = new Layer2Planner(state)
     const local = this.#local()
-    const { node, clients, elections, handovers, unanswered, lifecycle } = this.#options
+    const { node, clients, elections, ownership, lifecycle } = this.#options
     this.#nodes = state.nodes
     elections.follow(state)
     // A speaker that starts beside active ones gets its first addresses from them, without having lost an election.
-    const joinsOthers = this.#isJoining && !lifecycle.conduct.isColdStart
+    const isJoining = this.#isJoining && !lifecycle.conduct.isColdStart
 
-    const announce = (admitted: Admitted, decision: Layer2Decision): Announcement => {
+    const noteGain = (admitted: Admitted): void => {
       const { key } = admitted.service
       if (this.#announced.has(key)) elections.kept(admitted, state)
       else {
-        handovers.won(key, decision)
-        elections.won(admitted, state, joinsOthers)
-        if (joinsOthers) this.#elsewhere.notify(key)
+        elections.won(admitted, state, isJoining)
+        if (isJoining) this.#elsewhere.notify(key)
       }
-      // A quiet takeover can end when the node that has the clients changes, wherever that node is in the election.
-      const isQuiet = isStaying(clients.of(key))
-      return { ...this.#announcementOf(admitted, decision, local), dependsOn: isQuiet ? 'all' : decision.dependsOn }
     }
 
-    const standBy = (admitted: Admitted, decision: Layer2Decision): NotAnnounced => {
+    const noteLoss = (admitted: Admitted, decision: Layer2Decision): void => {
       const { key } = admitted.service
-      handovers.lost(key, decision, this.addressesOf(key))
       elections.lost(admitted, state, { hasOwner: decision.hasOwner, wasAnnounced: this.#announced.has(key) })
       if (decision.hasOwner) this.#elsewhere.notify(key)
       if (decision.code === 'ownerMayBePausing') clients.report.addWait(decision.reasons()[0])
-      if (isStaying(clients.of(key))) return { ...decision, dependsOn: 'all' }
-      if (decision.standbyFor === undefined) return decision
+    }
+
+    const shouldAnnounce = (admitted: Admitted): Announcement | NotAnnounced => {
+      const { key } = admitted.service
+      const decision = planner.decide(admitted, node)
+      const announcement = announcementOf(admitted, decision, local, node)
+      const states = ownership.decide(key, announcement.addresses, decision, isJoining)
+      const isStandby = !decision.announces && states.every(({ at }) => at === 'standby')
+      const isLeftToOthers = states.some(({ at }) => at === 'waiting') && states.every(({ at }) => at !== 'answering')
+      if (isStandby || isLeftToOthers) noteLoss(admitted, decision)
+      else noteGain(admitted)
+      // A quiet takeover or a wait can end when the node that has the clients changes, wherever it is in the election.
+      const isQuiet = isStaying(clients.of(key))
+      const dependsOn = isQuiet || states.some(({ reason }) => reason) ? 'all' : decision.dependsOn
+      if (!isStandby) return { ...withFailures(announcement, states), dependsOn }
+      if (isQuiet || decision.standbyFor === undefined) return { ...decision, dependsOn }
       // This node is next in the election. It prepares its announcement now, so that a failover needs no election.
-      const announcement = this.#announcementOf(admitted, { ...decision, announces: true }, local)
-      return { ...decision, standby: { ...decision.standbyFor, announcement } }
+      return { ...decision, dependsOn, standby: { ...decision.standbyFor, announcement } }
     }
-
-    return {
-      shouldAnnounce: admitted => {
-        const decision = planner.decide(admitted, node)
-        const { key } = admitted.service
-        unanswered.note(admitted, decision, this.#announced.has(key))
-        return answers(this.roleOf(key, decision)) ? announce(admitted, decision) : standBy(admitted, decision)
-      },
-    }
+    return { shouldAnnounce }
   }
 
-  /** Without an address, the role follows only from the facts that hold for the whole Service. */
-  roleOf(service: string, election: ElectionOutcome, announced?: AnnouncedAs): Role {
-    const { unanswered, yielding } = this.#options
-    return roleOf({
-      election,
-      isUnanswered: unanswered.has(service),
-      whyNoInterface: announced?.failure?.code === 'announceFailed' ? announced.failure : undefined,
-      whyYielded: announced && yielding.reasonAgainst(announced.address),
-      isPreviousOwnerServing: this.isInterimOwner(service),
-    })
-  }
-
-  /** An address for which this node does not answer has the reason as its `failure`, for log, event and `explain`. */
-  #announcementOf(admitted: Admitted, decision: Layer2Decision, local: readonly LocalInterface[]): Announcement {
-    const { interfaces, warnings, withheld } = decision
-    const addresses = announceOn(admitted.addresses, interfaces, local, this.#options.node).map(announced => {
-      const failure = withheld.get(announced.address)
-      if (failure !== undefined) return { ...announced, failure }
-      const role = this.roleOf(admitted.service.key, decision, announced)
-      return answers(role) ? announced : { ...announced, failure: role.reason() }
-    })
-    return { pool: admitted.pool.name, addresses, ...(warnings.length > 0 && { warnings }) }
+  roleOf(service: string): Role {
+    const { ownership, interfaces } = this.#options
+    const hasCarrier = (name: string) => interfaces.current().some(link => link.name === name && link.carrier)
+    return roleOf(ownership.statesOf(service), hasCarrier)
   }
 
   setBalancer(service: string, announcement: Announcement): void {
+    this.#options.ownership.announced(service, announcement.addresses)
     this.#announced.set(service, announcement)
-    this.#dirty = true
+    this.#options.ownership.isTableOutdated = true
   }
 
   /** Listeners are called only after the commit, so that writing status objects does not delay clients. */
@@ -178,27 +145,31 @@ export class Layer2Protocol implements AnnounceProtocol {
   deleteBalancer(service: string): void {
     this.#options.clients.sendInPass(service, { kind: 'withdrawn' }, false)
     if (!this.#announced.delete(service)) return
-    this.#dirty = true
+    this.#options.ownership.isTableOutdated = true
     this.#listeners.notify(service)
   }
 
+  forget(service: string): void {
+    this.#options.ownership.forget(service)
+  }
+
   async commit(): Promise<void> {
-    if (this.#dirty) await this.#updateResponder()
+    if (this.#options.ownership.isTableOutdated) await this.#updateResponder()
     this.#options.gratuitous.tableUpdated(this.#members)
     this.#options.clients.report.flush()
   }
 
   async #updateResponder(): Promise<void> {
-    const { responder, elections, handovers } = this.#options
-    this.#dirty = false
+    const { responder, elections, ownership } = this.#options
+    this.#options.ownership.isTableOutdated = false
     try {
       const table = this.#table()
       const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
       const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
-      await responder.update(table, previousOwners, handovers.handedOver())
+      await responder.update(table, previousOwners, ownership.handedOver())
       elections.watchOwnersOf(this.announcedServices())
     } catch (error) {
-      this.#dirty = true
+      this.#options.ownership.isTableOutdated = true
       throw error
     }
   }
@@ -206,12 +177,10 @@ export class Layer2Protocol implements AnnounceProtocol {
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
-    const { clients, elections, yielding, unanswered, lifecycle } = this.#options
+    const { clients, elections, lifecycle } = this.#options
     const subscriptions = new Subscriptions()
     subscriptions.add(
       clients.passRequests.add(listener),
-      yielding.subscribe(listener),
-      unanswered.subscribe(listener),
       lifecycle.subscribe(['pausedLinks'], listener),
       lifecycle.subscribe(['isCutOff'], () => {
         for (const service of this.#announced.keys()) this.#listeners.notify(service)
@@ -233,11 +202,8 @@ export class Layer2Protocol implements AnnounceProtocol {
     }
   }
 
-  onCommitDue(listener: () => void): () => void {
-    return this.#options.handovers.listeners.add(() => {
-      this.#dirty = true
-      listener()
-    })
+  onOutdated(listener: (services: readonly string[]) => void): () => void {
+    return this.#options.ownership.outdated.add(listener)
   }
 
   /**
@@ -300,30 +266,21 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   /** The responder's table. It has one row for each address, with the interfaces of all Services that share it. */
   #table(): AnnouncedAddress[] {
-    const rows = new Map<string, AnnouncedAddress>()
-    for (const [service, announcement] of this.#announced) {
-      if (this.#options.handovers.isWaiting(service)) continue
-      const clients = this.#options.clients.of(service)
-      const previousOwners = previousOwnersOf(clients)
-      const previousMacs = (isStaying(clients) && clients.macs) || []
+    const names = new Set(this.#local().map(({ name }) => name))
+    const selected = new Map<Entry, AnnouncedAs['interfaces']>()
+    for (const announcement of this.#announced.values())
       for (const { address, interfaces } of liveAddresses(announcement)) {
-        const text = formatAddress(address)
-        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs }, rows.get(text)))
+        const entry = this.#options.ownership.entries.get(address)!
+        selected.set(entry, union(interfaces, selected.get(entry)))
       }
-    }
-    return this.#withoutPausedLinks([...rows.values()])
-  }
-
-  #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {
-    const names = this.#local().map(({ name }) => name)
-    const paused = this.#paused.union(new Set(names.filter(name => this.#options.handovers.isWaiting(name))))
-    if (paused.size === 0) return rows
-    const open = new Set(names).difference(paused)
-    return rows.map(({ interfaces, ...row }) => ({
-      ...row,
-      interfaces: interfaces === 'all' ? open : new Set([...interfaces].filter(name => open.has(name))),
-      pausedOn: [...paused].filter(name => interfaces === 'all' || interfaces.has(name)),
-    }))
+    return [...selected].flatMap(([{ address, state }, interfaces]) => {
+      if (state.at !== 'answering') return []
+      const { previousOwners, previousMacs, pausedOn } = state
+      if (pausedOn.length === 0) return { address, interfaces, previousOwners, previousMacs }
+      const links = interfaces === 'all' ? names : names.intersection(interfaces)
+      const paused = links.intersection(new Set(pausedOn))
+      return { address, interfaces: links.difference(paused), pausedOn: [...paused], previousOwners, previousMacs }
+    })
   }
 
   #publish(): void {
@@ -337,17 +294,30 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 }
 
-/**
- * Merges the rows of two Services that share an address. It is answered on the interfaces of either, and gratuitous ARP
- * is suppressed only for the previous owners that both have.
- */
-function merge(row: AnnouncedAddress, other: AnnouncedAddress | undefined): AnnouncedAddress {
-  if (other === undefined) return row
-  const all = row.interfaces === 'all' || other.interfaces === 'all'
-  return {
-    address: row.address,
-    interfaces: all ? 'all' : new Set([...row.interfaces, ...other.interfaces]),
-    previousOwners: (row.previousOwners ?? []).filter(node => other.previousOwners?.includes(node)),
-    previousMacs: (row.previousMacs ?? []).filter(mac => other.previousMacs?.includes(mac)),
-  }
+/** An address that this node cannot announce has the reason as its `failure`, for log, event and `explain`. */
+function announcementOf(
+  { addresses: all, pool }: Admitted,
+  { interfaces, warnings, withheld }: Layer2Decision,
+  local: readonly LocalInterface[],
+  node: string,
+): Announcement {
+  const addresses = announceOn(all, interfaces, local, node).map(announced => {
+    const failure = withheld.get(announced.address)
+    return failure === undefined ? announced : { ...announced, failure }
+  })
+  return { pool: pool.name, addresses, ...(warnings.length > 0 && { warnings }) }
+}
+
+/** The same for an address for which its state does not let this node answer. */
+function withFailures(announcement: Announcement, states: readonly State[]): Announcement {
+  const addresses = announcement.addresses.map((announced, index) => {
+    const { at, reason = NOT_TAKEN } = states[index]!
+    return at === 'answering' || announced.failure ? announced : { ...announced, failure: reason }
+  })
+  return { ...announcement, addresses }
+}
+
+function union(a: AnnouncedAs['interfaces'], b: AnnouncedAs['interfaces'] = a): AnnouncedAs['interfaces'] {
+  if (a === 'all' || b === 'all') return 'all'
+  return a === b ? a : a.union(b)
 }

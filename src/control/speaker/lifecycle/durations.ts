@@ -26,20 +26,6 @@ export const DURATIONS = {
   verifyWatches: 5000,
   /** The longest rest after reopened watches were slow to catch up. The API server may have been down instead. */
   longestRest: 60_000,
-  /** In an ordinary takeover, both the former owner and the new one have acted within this time. */
-  takeover: 300,
-  /** Another node may take over from a failed owner within this time. */
-  newOwner: 1000,
-  /** A speaker that has yielded an address answers again this soon after the other one gives it up. */
-  queryAgain: 500,
-  /** The pause between two ARP or NDP queries. Each is a broadcast, and switches limit the rate of ARP frames. */
-  betweenQueries: 200,
-  /**
-   * The pause between two queries for unanswered addresses is this time multiplied by the number of speakers. If all
-   * have lost the API server, they thus ask for at most ten addresses a second together.
-   */
-  samplePerSpeaker: 100,
-  betweenSampleRounds: 3000,
   /**
    * How long routes with policy Local wait for the watches. There is a limit because the API server may be down while
    * this node has the only endpoint.

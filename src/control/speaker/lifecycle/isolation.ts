@@ -58,19 +58,3 @@ export function stalenessOf({ fromAddress, fromApi }: Isolation): Reason | undef
   if (fromAddress) return ADDRESS_LOST
   return fromApi ? API_SERVER_LOST : undefined
 }
-
-/** Another speaker that answers for an address of this one. */
-export interface Rival {
-  readonly node: string
-  readonly isMember: boolean
-  readonly isIsolated: boolean
-  /** The address has been left to it before. */
-  readonly hasAddress: boolean
-}
-
-/** Of two isolated speakers, the one whose node name comes first keeps the address. */
-export function yieldsTo(rival: Rival, node: string, isolation: Isolation): boolean {
-  if (rival.node === node || stalenessOf(isolation) === undefined) return false
-  if (!rival.isMember) return isolation.fromAddress
-  return rival.hasAddress || !rival.isIsolated || rival.node < node
-}

@@ -95,6 +95,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   ownerMayBePausing: EXPLAIN,
   preferredNodeMissing: EXPLAIN,
   serviceDeleted: EXPLAIN,
+  waitingForAgent: EXPLAIN,
   sharedIPWithServiceSelector: [
     'advertisement',
     'remove the serviceSelectors of the L2Advertisement, or let the Service have an address of its own',

@@ -18,6 +18,7 @@ import type {
 import type { ClientsView } from '../../../../speaker-api/index.ts'
 import type { Alarm } from '../../../shared/alarm.ts'
 import type { Lifecycle, PauseDetector } from '../../lifecycle/index.ts'
+import type { PreviousOwners } from '../ownership/index.ts'
 import { DURATIONS } from './durations.ts'
 import { type RepetitionOptions, RepetitionPolicy } from './repetitions.ts'
 import { ClientsReport, type ReportOptions, viewOf } from './report.ts'
@@ -38,6 +39,8 @@ export interface TrackerOptions extends RepetitionOptions, ReportOptions {
   /** How long clients may stay with the node that took over in a hang or a deletion; 0 for not at all. */
   readonly successorLimitMs: number
 }
+
+const NO_PREVIOUS_OWNERS: PreviousOwners = { previousOwners: [], previousMacs: [] }
 
 export class ClientTracker implements Task {
   readonly name = 'layer 2 clients'
@@ -93,6 +96,16 @@ export class ClientTracker implements Task {
 
   of(service: string): Clients {
     return this.#clients.get(service) ?? HERE
+  }
+
+  /** For an address that Services share, gratuitous packets are suppressed only for the previous owners of all. */
+  previousOwnersOf(services: readonly string[]): PreviousOwners {
+    const all = services.map(service => this.of(service))
+    if (all.length === 0 || !all.every(isStaying)) return NO_PREVIOUS_OWNERS
+    return {
+      previousOwners: inAll(all.map(previousOwnersOf)),
+      previousMacs: inAll(all.map(({ macs = [] }) => macs)),
+    }
   }
 
   viewOf(service: string): ClientsView {
@@ -237,4 +250,8 @@ export class ClientTracker implements Task {
     const msg = 'another node may have announced service IPs of this one, announcing them again'
     if (addresses > 0) log.info({ event: 'announcedAgain', addresses, msg })
   }
+}
+
+function inAll<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  return lists.reduce((common, list) => common.filter(element => list.includes(element)))
 }

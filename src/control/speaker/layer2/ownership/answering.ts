@@ -1,0 +1,95 @@
+import { HANDOVER_MS } from '../../../../ports/index.ts'
+import { DURATIONS } from './durations.ts'
+import type { Answering, Event, Facts, Lost, QueryResult, State } from './state.ts'
+import { ASK_OWNER, isWaitOver, verifyWatches, yieldTo } from './transitions.ts'
+
+export function afterAnswering(before: Answering, event: Event, facts: Facts): State {
+  const state = isWaitOver(before, event, facts) ? endWait(before, facts) : before
+  switch (event.kind) {
+    case 'won':
+      return state.because === 'elected' ? state : { ...state, because: 'elected', reason: undefined }
+    case 'lost':
+      return afterLoss(state, event, facts)
+    case 'claimed':
+      return afterClaim(state, event.speaker, event.link, facts)
+    case 'query result':
+      return afterQuery(state, event, facts)
+    case 'link paused':
+      return { ...state, pausedOn: facts.pausedLinks, ownerAmong: undefined }
+    case 'link unanswered':
+      return answerOn([event.link], state)
+    case 'link resumed':
+      return state.pausedOn.includes(event.link) ? beginWait(state, state.wait?.announces, facts) : state
+    case 'announce again':
+      return beginWait(state, true, facts)
+    case 'look':
+      return followDoubt(state, facts)
+    default:
+      return state
+  }
+}
+
+function afterLoss(state: Answering, { canServe, ownerAmong, chance }: Lost, { conduct, nowMs }: Facts): State {
+  if (state.because === 'unanswered' && conduct.mayTakeUnanswered && chance !== 'none') return state
+  const hasClients = state.pausedOn.length === 0 && state.previousOwners.length === 0 && state.doubt === undefined
+  const handover = canServe && ownerAmong ? { untilMs: nowMs + HANDOVER_MS.answers, hasClients } : undefined
+  return { at: 'standby', chance, ownerAmong, ownedUntilMs: nowMs, handover }
+}
+
+/** Both a link that resumes and gratuitous packets may take clients from another node. */
+function beginWait(state: Answering, announces: boolean | undefined, facts: Facts): Answering {
+  const { agent, nodesKeeping } = facts
+  if (!nodesKeeping?.size) return endWait(state, facts)
+  const ownerAmong = (state.pausedOn.length > 0 && state.ownerAmong) || nodesKeeping
+  return { ...state, ownerAmong, wait: { request: agent.nextRequest, announces } }
+}
+
+function endWait(state: Answering, { pausedLinks }: Facts): Answering {
+  const resumed = state.pausedOn.filter(link => !pausedLinks.includes(link))
+  return answerOn(resumed, { ...state, wait: undefined })
+}
+
+/** A claim on a paused link is to be expected, so it leaves no doubt behind. */
+function answerOn(links: readonly string[], state: Answering): Answering {
+  const pausedOn = state.pausedOn.filter(link => !links.includes(link))
+  return pausedOn.length === state.pausedOn.length ? state : { ...state, pausedOn, doubt: undefined }
+}
+
+/**
+ * The former owner learns of a takeover a moment later, and claims the address until then. That is no reason to reopen
+ * the watches, which would delay the next change. If it goes on announcing, further claims follow.
+ */
+function afterClaim(state: Answering, rival: string, link: string, { conduct, nowMs }: Facts): State {
+  const isPaused = state.pausedOn.includes(link)
+  const isUpToDate = !conduct.isBehind && conduct.staleness === undefined
+  if (!isPaused && isUpToDate && nowMs - state.sinceMs < DURATIONS.takeover) return state
+  const hasRivalClients = isPaused || conduct.isolation.fromAddress
+  const doubt = state.doubt ?? { sinceMs: nowMs, dueMs: nowMs + DURATIONS.takeover, rival, hasRivalClients }
+  return { ...state, doubt, ownerAmong: new Set([rival]) }
+}
+
+/** If two speakers answer for an address, one has missed a change. This one reopens its watches to rule itself out. */
+function followDoubt(state: Answering, facts: Facts): Answering {
+  const { conduct, nowMs, isStarting } = facts
+  const { doubt } = state
+  if (doubt === undefined || nowMs < doubt.dueMs) return state
+  if (conduct.staleness)
+    return {
+      ...state,
+      query: { mode: ASK_OWNER, dueMs: nowMs },
+      doubt: { ...doubt, dueMs: Infinity, reopensWatches: false },
+    }
+  if (conduct.isBehind || state.pausedOn.length > 0) return state
+  // A starting speaker claims its addresses before it becomes active, and only then does this one give them up.
+  if (isStarting(doubt.rival ?? ''))
+    return { ...state, doubt: { sinceMs: doubt.sinceMs, rival: doubt.rival, dueMs: nowMs + DURATIONS.queryAgain } }
+  return { ...state, doubt: verifyWatches(doubt, DURATIONS.betweenQueries, facts) }
+}
+
+function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult, facts: Facts): State {
+  if (query.mode.asks === 'all hosts') return outcome === 'unanswered' ? answerOn(query.links ?? [], state) : state
+  const hasClients = (speaker: string) => speaker === state.doubt?.rival && state.doubt.hasRivalClients === true
+  const yielded = yieldTo(speakers, hasClients, facts)
+  // The rival may have heard this node in the meantime, and let go. So it is asked again once this node is silent.
+  return yielded ? { ...yielded, query: { mode: ASK_OWNER, dueMs: facts.nowMs } } : { ...state, doubt: undefined }
+}

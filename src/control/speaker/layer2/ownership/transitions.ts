@@ -1,0 +1,63 @@
+/** What several states have in common. */
+import type { Reason } from '../../../../core/reasons/reason.ts'
+import type { ScanMode } from '../../../../ports/index.ts'
+import type { Answering, Doubt, Event, Facts, State, Waiting, Yielded } from './state.ts'
+
+/** A frame may be lost, so a query without an answer is repeated. The more so, the less clients can be waiting. */
+export const ASK_ONCE: ScanMode = { asks: 'all hosts', attempts: 1 }
+export const ASK_ANY_HOST: ScanMode = { asks: 'all hosts', attempts: 2 }
+export const ASK_OWNER: ScanMode = { asks: 'owners', attempts: 3 }
+export const ASK_OWNER_PATIENTLY: ScanMode = { asks: 'owners', attempts: 5 }
+
+export const WAITING_FOR_AGENT: Reason = {
+  code: 'waitingForAgent',
+  message: 'waits until the node agent passes on the connections of the former owner',
+}
+
+export function answer(because: Answering['because'], facts: Facts): Answering {
+  const { nowMs, pausedLinks, previousOwners, previousMacs } = facts
+  return { at: 'answering', because, sinceMs: nowMs, pausedOn: pausedLinks, previousOwners, previousMacs }
+}
+
+/** There is nothing to wait for unless one of the nodes lives, and has told this one about its connections. */
+export function takeFrom(nodes: ReadonlySet<string> | undefined, facts: Facts): Waiting | Answering {
+  const ownerAmong = nodes?.intersection(facts.nodesKeeping ?? nodes)
+  if (!ownerAmong?.size) return answer('elected', facts)
+  return { at: 'waiting', reason: WAITING_FOR_AGENT, ownerAmong, wait: { request: facts.agent.nextRequest } }
+}
+
+/**
+ * Whether the agent has confirmed its rules, or the node that has the clients can no longer serve them. A node that has
+ * fallen silent may only be late with its heartbeats. So it is asked for the address once.
+ */
+export function isWaitOver({ wait, ownerAmong }: State, event: Event, { agent, members }: Facts): boolean {
+  if (wait === undefined) return false
+  if (event.kind === 'speaker left' && ownerAmong?.has(event.speaker)) return !event.isSilent
+  if (event.kind === 'query result' && event.query.mode === ASK_ONCE && event.outcome !== 'answered') return true
+  if (event.kind === 'won' && ownerAmong?.isDisjointFrom(event.candidates) && !members?.isDisjointFrom(ownerAmong))
+    return true
+  return agent.confirmed >= wait.request
+}
+
+/** The doubt ends once the watches have been reopened since it arose. Call it only if they have caught up. */
+export function verifyWatches(doubt: Doubt, pauseMs: number, { conduct, nowMs }: Facts): Doubt | undefined {
+  return conduct.verifiedMs >= doubt.sinceMs ? undefined : { ...doubt, dueMs: nowMs + pauseMs, reopensWatches: true }
+}
+
+/**
+ * Leaves the address to one of the speakers that have just answered, if this one decides on stale information. Of two
+ * such speakers, the one that has the clients keeps it, and otherwise the one whose node name comes first.
+ */
+export function yieldTo(
+  speakers: readonly string[],
+  hasClients: (speaker: string) => boolean,
+  { node, conduct, members, isIsolated }: Facts,
+): Yielded | undefined {
+  const { staleness, isolation } = conduct
+  const prevails = (speaker: string) =>
+    members?.has(speaker) ? hasClients(speaker) || !isIsolated(speaker) || speaker < node : isolation.fromAddress
+  const owner = speakers.find(prevails)
+  if (staleness === undefined || owner === undefined) return undefined
+  const reason = { code: staleness.code, message: `node ${owner} answers for the address, and ${staleness.message}` }
+  return { at: 'yielded', reason, ownerAmong: new Set([owner]) }
+}
