@@ -166,6 +166,8 @@ export interface HealthPublisher {
   publishAddresses?(addresses: readonly string[]): void
   /** Whether the node agent keeps connections. That becomes part of the report too. */
   publishKeeping?(keepsConnections: boolean): void
+  /** An agent that does not answer keeps no connections, whatever it has said last. */
+  publishAgentSilence?(isSilent: boolean): void
 }
 
 /** Tells speakers from other hosts on a link. */

@@ -49,6 +49,7 @@ const speakerView = fields({
         portless: z.optional(z.literal(true)),
         runsKubeProxy: z.optional(z.literal(true)),
         keepsConnections: z.optional(z.literal(true)),
+        isAgentSilent: z.optional(z.literal(true)),
         outdated: z.optional(flag),
         withoutNdp: z.optional(texts),
         downPeers: z.optional(texts),
@@ -232,4 +233,5 @@ export type SpeakerStateName =
   'Starting' | 'Active' | `Isolated(${'peers' | 'API' | 'address'})` | 'Rejoining' | 'Held' | 'Stopping'
 
 /** What a node does for a layer 2 address. The speaker's README explains each. */
-export type Layer2Role = 'Standby' | 'HandingOver' | 'Waiting' | 'Yielded' | 'Paused' | 'Interim' | 'Owner'
+export type Layer2Role =
+  'Standby' | 'HandingOver' | 'Waiting' | 'Yielded' | 'Paused' | 'Interim' | 'Retaining' | 'Owner'

@@ -64,6 +64,7 @@ export function composeParts(platform: SpeakerPlatform) {
   })
   const agent = flags['node-agent-port'] === 0 ? undefined : localGet(get, flags['node-agent-port'])
   const keepsConnections = flags['keep-connections-port'] !== 0
+  const agentRules = keepsConnections && agent ? new NodeAgent({ get: agent, membership, clock, log }) : undefined
   const layer2Side = composeLayer2({
     node: flags['node-name'],
     responder,
@@ -77,7 +78,7 @@ export function composeParts(platform: SpeakerPlatform) {
     pauses,
     quietMs: readDuration(flags, 'quiet-takeover'),
     keepsConnections,
-    agent: keepsConnections && agent ? new NodeAgent(agent, log) : undefined,
+    agent: agentRules,
     repliesWithPreviousMac: flags['reply-with-previous-mac'],
     recorder: platform.recorder,
     metrics: platform.metrics,
@@ -97,6 +98,7 @@ export function composeParts(platform: SpeakerPlatform) {
     blockedChecks: composeBlockedChecks(platform, { verdicts, caches, heartbeatPort }),
     dataPlane,
     agent,
+    agentRules,
     bindAddress,
     neighborRefresh: membershipSide.refreshNeighbors?.(responder),
     subnets: membershipSide.watchSubnets?.(responder, excludes),

@@ -39,6 +39,7 @@ import {
 import { inMinority } from './majority.ts'
 import type { Choice } from './preferences.ts'
 import { needsCommonNode, sharersOf, whyLeftOut } from './sharing.ts'
+import { staysForAgent } from './silent-agent.ts'
 import { NONE_WITHHELD, type Withheld, whyAllWithheld, withheldBy } from './withheld.ts'
 
 export interface Layer2Decision {
@@ -65,6 +66,8 @@ export interface Layer2Decision {
   readonly ownerAmong: ReadonlySet<string> | undefined
   /** This node could serve the clients, whichever node wins. */
   readonly canServe: boolean
+  /** Why this node, if it has the clients, keeps them although another node wins. Undefined if it does not. */
+  readonly whyRetain: () => Reason | undefined
   /** The nodes that can serve the Service, also those that are passed over. */
   readonly candidates: ReadonlySet<string>
   readonly dependsOn: Dependency
@@ -187,6 +190,7 @@ export class Layer2Planner {
       hasOwner: election.candidates.size > 0,
       ownerAmong: wins ? undefined : this.#ownerAmong(election, better),
       canServe: eligibility.candidates.has(node) && !this.#state.minorities?.has(node),
+      whyRetain: () => (passedOver && passedOver.code !== 'electionLost' ? undefined : this.#whyRetain(node, election)),
       candidates: eligibility.candidates,
       dependsOn: withheld.size > 0 || silentOwner ? 'all' : dependency,
       withheld,
@@ -243,6 +247,14 @@ export class Layer2Planner {
     const [owner = ''] = this.#withSilentNodes.orderOf(admitted)
     const reason = silentNodes.has(owner) ? this.#whyWait(owner, node, election) : undefined
     return reason && { node: owner, reason }
+  }
+
+  #whyRetain(node: string, election: GroupElection): Reason | undefined {
+    const isSilent = (name: string) => this.#state.reports?.get(name)?.isAgentSilent
+    // The order of all candidates takes long to compute.
+    if (![...election.candidates].some(isSilent)) return undefined
+    const winner = this.#resultOf(election).order[0]!
+    return winner !== node && isSilent(winner) ? staysForAgent(node, winner) : undefined
   }
 
   #whyWait(owner: string, successor: string, { sharers }: GroupElection): WaitReason | undefined {

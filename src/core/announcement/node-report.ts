@@ -24,6 +24,8 @@ export interface NodeReport {
   readonly runsKubeProxy?: true
   /** The node agent says that it keeps connections now. */
   readonly keepsConnections?: true
+  /** The node agent does not answer its speaker. */
+  readonly isAgentSilent?: true
   /** The node has been without the API server for long, so it may forward to Pods that are gone. */
   readonly outdated?: boolean
   /** `UNNAMED_LINKS` and the `linkTag` of each published interface, if it has no link-local address. */

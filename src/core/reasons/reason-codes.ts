@@ -84,6 +84,7 @@ export type AnnouncementCode =
   | 'noNodeForwards'
   | 'noPeerForFamily'
   | 'noUsableInterface'
+  | 'nodeAgentSilent'
   | 'nodeDrained'
   | 'nodeLabeledExcludeBalancers'
   | 'nodeMissing'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { aSituation, type Sketch } from '../../testing/inspect/maintenance.ts'
+import { aSituation, HEALTHY, type Sketch } from '../../testing/inspect/maintenance.ts'
 import { moveProgress, whyNotMovable } from './index.ts'
 
 const KEY = 'default/web'
@@ -57,4 +57,14 @@ test('the preference of a Service without a valid address can be removed', () =>
   const now = aSituation({ services: [{ ...WEB, ip: '192.0.2.9' }] })
   const message = 'Service default/web is announced by layer 2 from no node'
   assert.deepEqual(moveProgress(KEY, undefined, now, now).outcome, { kind: 'done', message })
+})
+
+test('a move names the silent agent that keeps the address in place, unless the owner is drained', () => {
+  const reports = { n1: HEALTHY, n2: HEALTHY, n3: { ...HEALTHY, isAgentSilent: true as const } }
+  const messageOf = (drained: string[]) => {
+    const now = aSituation({ services: [WEB], announces: { n1: ['web'] }, view: { reports }, drained })
+    return moveProgress(KEY, 'n3', now, now).outcome.message
+  }
+  assert.match(messageOf([]), /^the node agent on n3 to answer, because .* default\/web \(on n1\)$/)
+  assert.equal(messageOf(['n1']), '1 Service to move: default/web (on n1)')
 })

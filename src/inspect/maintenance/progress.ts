@@ -81,6 +81,12 @@ export function addressesOf(key: string, { services }: Situation): string[] {
 export function pendingMoves(keys: readonly string[], now: Situation): Outcome | undefined {
   const pending = keys.filter(key => now.announcersOf(key).join() !== (now.ownerOf(key) ?? ''))
   if (pending.length === 0) return undefined
-  const places = pending.map(key => `${key} (on ${now.announcersOf(key).join(' and ') || 'no node'})`)
-  return { kind: 'waiting', message: `${counted(pending.length, 'Service')} to move: ${shortList(places)}` }
+  const placeOf = (key: string) => `${key} (on ${now.announcersOf(key).join(' and ') || 'no node'})`
+  const listOf = (some: readonly string[]) => shortList(some.map(placeOf))
+  const retained = pending.filter(key => now.ownerWithSilentAgent(key) !== undefined)
+  if (retained.length === 0)
+    return { kind: 'waiting', message: `${counted(pending.length, 'Service')} to move: ${listOf(pending)}` }
+  const nodes = shortList([...new Set(retained.flatMap(key => now.ownerOf(key) ?? []))])
+  const message = `the node agent on ${nodes} to answer, because a move would reset the connections of ${listOf(retained)}`
+  return { kind: 'waiting', message }
 }

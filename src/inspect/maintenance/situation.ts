@@ -92,6 +92,13 @@ export class Situation {
     return reasons.filter(({ code }) => code !== 'owner' && code !== 'notOwner')
   }
 
+  /** The owner, if the node that announces the Service keeps it because the owner's agent does not answer. */
+  ownerWithSilentAgent(key: string): string | undefined {
+    const admitted = this.services.get(key)
+    const reasons = this.announcersOf(key).map(node => admitted && this.#planner.decide(admitted, node).whyRetain())
+    return reasons.find(reason => reason !== undefined)?.object?.name
+  }
+
   answerOf(node: string): SpeakerFacts | undefined {
     return this.facts.speakers.find(one => one.node === node)
   }

@@ -30,6 +30,10 @@ const afterReboot: [Partial<Sketch>, waitsFor: string][] = [
   [{ view: { members: ['n2', 'n3'] } }, 'the speakers on n1, n2, n3 to see the one on n1'],
   [{ view: withReport({ forwarding: 'failed' }) }, 'kube-proxy on n1 to pass its health check'],
   [{ view: { held: ['n1'] } }, 'the hold-down period of n1 to end (--hold-down)'],
+  [
+    { view: withReport({ isAgentSilent: true }) },
+    'the node agent on n1 to answer, because a move would reset the connections of default/web (on n2)',
+  ],
   [{}, '1 Service to move: default/web (on n2)'],
   [{ mode: 'bgp', sessions: { n1: [aSession({ '10.0.0.1/32': [] }, 'connect')] } }, 'a BGP session of n1 with tor'],
   [
@@ -44,6 +48,12 @@ test('undrain is done when the node has its addresses back', () => {
   const { moves, outcome } = progress({ announces: { n1: ['web'] } })
   assert.deepEqual(moves, [{ service: 'default/web', addresses: ['10.0.0.1'], from: ['n2'], to: 'n1' }])
   assert.deepEqual(outcome, { kind: 'done', message: 'node n1 is in service' })
+})
+
+test('undrain does not call a node with the exclude label in service', () => {
+  const { kind, message } = progress({ excluded: ['n1'], services: [] }).outcome
+  assert.equal(kind, 'done')
+  assert.match(message, /^node n1 is no longer drained, but announces nothing: .*exclude-from-external-load-balancers/)
 })
 
 test('undrain names the Services whose ready Pods are all on one node, those with most Pods first', () => {

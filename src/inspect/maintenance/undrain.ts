@@ -1,5 +1,11 @@
 /** Does a node that lost the drain label take traffic again? */
-import { type Admitted, drainReason, nodesNotForwarding, outdatedNodes } from '../../core/announcement/index.ts'
+import {
+  type Admitted,
+  drainReason,
+  nodesNotForwarding,
+  objections,
+  outdatedNodes,
+} from '../../core/announcement/index.ts'
 import { recordOf } from '../../core/kubernetes/service-records.ts'
 import { formatReason } from '../../core/reasons/reason.ts'
 import { counted, shortList } from '../../core/text/words.ts'
@@ -16,7 +22,7 @@ export function undrainProgress(node: string, before: Situation, now: Situation)
   const keys = [...now.services.keys()].filter(key => now.ownerOf(key) === node)
   const wanted = wantedRoutes(node, now)
   const restored = [...wanted].flatMap(([prefix, isLowered]) => (isLowered ? [] : prefix))
-  const done: Outcome = { kind: 'done', message: `node ${node} is in service${keptByOthers(node, now)}` }
+  const done: Outcome = { kind: 'done', message: doneMessage(node, now) }
   const pending = pendingMoves(keys, now) ?? routesNotSent(wanted, node, now)
   return {
     moves: movesOf(keys, before, now),
@@ -34,6 +40,13 @@ function servicesOnOneNode({ services, facts }: Situation): OnOneNode[] {
     return sole === undefined ? [] : { service, node: sole.node, pods: sole.pods.length }
   })
   return found.sort((a, b) => b.pods - a.pods)
+}
+
+function doneMessage(node: string, now: Situation): string {
+  const { nodes, options } = stateOf(node, now)
+  const [exclusion] = nodes.has(node) ? objections(nodes.get(node)!, options) : []
+  if (exclusion === undefined) return `node ${node} is in service${keptByOthers(node, now)}`
+  return `node ${node} is no longer drained, but announces nothing: ${formatReason(exclusion)}`
 }
 
 function keptByOthers(node: string, now: Situation): string {

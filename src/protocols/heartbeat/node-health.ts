@@ -13,6 +13,7 @@ const CORDON = ':cordon'
 const PORTLESS = ':portless'
 const KUBE_PROXY = ':proxy'
 const KEEPS_CONNECTIONS = ':keep'
+const AGENT_SILENT = ':noagent'
 const OUTDATED = ':noapi'
 /** Followed by the tag of a link. */
 const WITHOUT_NDP = ':-'
@@ -55,6 +56,7 @@ function encodeReport(report: NodeReport): string[] {
   if (report.portless) entries.push(PORTLESS)
   if (report.runsKubeProxy) entries.push(KUBE_PROXY)
   if (report.keepsConnections) entries.push(KEEPS_CONNECTIONS)
+  if (report.isAgentSilent) entries.push(AGENT_SILENT)
   for (const tag of report.withoutNdp ?? []) entries.push(WITHOUT_NDP + tag)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
   for (const port of report.failingPorts) entries.push(`:${port}`)
@@ -74,6 +76,7 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     ...(entries.includes(PORTLESS) && { portless: true }),
     ...(entries.includes(KUBE_PROXY) && { runsKubeProxy: true }),
     ...(entries.includes(KEEPS_CONNECTIONS) && { keepsConnections: true }),
+    ...(entries.includes(AGENT_SILENT) && { isAgentSilent: true }),
     outdated: entries.includes(OUTDATED),
     ...(withoutNdp.length > 0 && { withoutNdp }),
     ...(downPeers.length > 0 && { downPeers }),

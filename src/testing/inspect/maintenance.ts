@@ -42,6 +42,7 @@ export interface Sketch {
   readonly mode?: 'layer2' | 'bgp'
   readonly drained?: readonly string[]
   readonly cordoned?: readonly string[]
+  readonly excluded?: readonly string[]
   /** By node: the names of the Services that it announces by layer 2. */
   readonly announces?: Readonly<Record<string, readonly string[]>>
   readonly sessions?: Readonly<Record<string, readonly NeighborState[]>>
@@ -88,8 +89,11 @@ export function aSession(routes: Readonly<Record<string, readonly string[]>>, st
   }
 }
 
-function nodeOf(name: string, { drained = [], cordoned = [] }: Sketch): KubeObject {
-  const labels = drained.includes(name) ? { 'metallb.io/drain': '' } : {}
+function nodeOf(name: string, { drained = [], cordoned = [], excluded = [] }: Sketch): KubeObject {
+  const labels = {
+    ...(drained.includes(name) && { 'metallb.io/drain': '' }),
+    ...(excluded.includes(name) && { 'node.kubernetes.io/exclude-from-external-load-balancers': '' }),
+  }
   return anObject('v1', 'Node', name, { spec: { unschedulable: cordoned.includes(name) } }, { labels })
 }
 

@@ -65,15 +65,6 @@ test('in an undrain, the other nodes answer until the slow agent of that node ha
   assert.equal(trial.used.join(), before)
 })
 
-test('a node takes an address after the time limit if its agent never answers', async () => {
-  const trial = await Trial.start(3)
-  const before = trial.used.join()
-  await trial.during(6000, 'node-drained', ['node1'])
-  trial.machine('node1').agent.delay(Infinity)
-  await expectSeamless(HANDOVER_MS.agent + 100, trial)
-  assert.equal(trial.used.join(), before)
-})
-
 test('a node does not wait for its agent if the former owner has lost its endpoint', async () => {
   const trial = await Trial.start(2, { services: MIXED.map((_, i) => servicePlan(i, 'arp', 'Local')) })
   trial.machine('node2').agent.delay(Infinity)

@@ -41,8 +41,10 @@ function missesChange(combination: Combination, node: string): boolean {
 
 function gaps(combination: Combination, { service, rounds }: Seen): string[] {
   const deathMs = Math.min(beginOf(combination, NEW, 'reboot'), beginOf(combination, FORMER, 'reboot'))
+  // During a flap or a pause, the successor may wait for the node. But once it answers, it must go on.
+  const takenMs = rounds.find(({ nodes }) => nodes.some(node => node !== NEW))?.atMs ?? Infinity
   const isExcused = ({ atMs }: Round) =>
-    (!combination.handover.needsApi && atMs < 0) ||
+    (!combination.handover.needsApi && atMs < 0 && (atMs < takenMs || atMs >= deathMs)) ||
     (service.loses !== undefined && atMs >= deathMs && atMs < deathMs + boundMs('pause-wait')) ||
     (missesChange(combination, NEW) && atMs >= HANDOVER_MS.answers)
   const ms = longestMs(rounds, INTERVAL_MS, round => round.nodes.length === 0 && !isExcused(round))
@@ -51,9 +53,9 @@ function gaps(combination: Combination, { service, rounds }: Seen): string[] {
 }
 
 function boundAfterDeath(combination: Combination) {
-  if (beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity) return 'always-answered'
   // A speaker that has just started has never heard the dead node, and cannot confirm its silence.
-  return combination.handover === HANDOVERS.start ? 'served-return' : 'served-crash'
+  if (combination.handover === HANDOVERS.start) return 'served-return'
+  return beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity ? 'always-answered' : 'served-crash'
 }
 
 function twoOwners(combination: Combination, { rounds }: Seen): string[] {
@@ -71,7 +73,7 @@ function claimsArriveMs(handover: Handover): number {
 function resets(combination: Combination, { service, resetBy }: Seen): string[] {
   const { handover, second } = combination
   const mustMove = handover === HANDOVERS.drain && beginOf(combination, NEW, ...AGENT_FAULTS) < Infinity
-  const isUntold = beginOf(combination, FORMER, ...AGENT_FAULTS) < claimsArriveMs(handover)
+  const isUntold = beginOf(combination, FORMER, ...AGENT_FAULTS) <= claimsArriveMs(handover)
   const hasDeath = second.some(({ kind }) => kind === 'reboot')
   if (service.loses !== undefined || hasDeath || mustMove || isUntold) return []
   return problemIf(resetBy.length > 0, `has connections reset by ${resetBy.join()}`)

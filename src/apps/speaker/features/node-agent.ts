@@ -39,8 +39,9 @@ export function agentProblems({ node, flags, agent, annotations, metrics, clock 
   return { tasks: { afterConfig: [agentProblemsReport({ node, get: agent, publish, metrics, clock })] } }
 }
 
-export function agentKeeping({ flags, agent, membership, clock, log }: SpeakerContext): SpeakerFeature {
+export function agentKeeping({ flags, agent, agentRules, membership, clock, log }: SpeakerContext): SpeakerFeature {
   const port = flags['node-agent-port']
-  if (agent === undefined || flags['keep-connections-port'] === 0) return {}
-  return { tasks: { beforeAnnouncing: [keepingCheck({ port, get: agent, membership, clock, log })] } }
+  if (agent === undefined || agentRules === undefined) return {}
+  const check = keepingCheck({ port, get: agent, agent: agentRules, membership, clock, log })
+  return { tasks: { beforeAnnouncing: [agentRules, check] } }
 }

@@ -155,7 +155,8 @@ export class KeepConnections implements Task {
     // An agent without a processor can miss the loss of a carrier, so the speaker says when a link has returned.
     if (cause === 'return') for (const { holders } of this.#links.all) holders.listenAfterReturn()
     this.#wake()
-    const isDone = () => this.#hasFailed || !this.#links.all.some(({ holders }) => holders.isLearning)
+    const hasLearned = () => this.ready() === true && !this.#links.all.some(({ holders }) => holders.isLearning)
+    const isDone = () => this.#hasFailed || hasLearned()
     await this.#stepUntil(isDone, HANDOVER_MS.agent)
   }
 

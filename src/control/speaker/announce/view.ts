@@ -13,6 +13,7 @@ import type { Reason } from '../../../core/reasons/reason.ts'
 import type { ElectionInputs } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import type { Announcements } from './announcements.ts'
+import type { Role } from './protocol.ts'
 
 export function speakerView(
   membership: ElectionInputs,
@@ -59,7 +60,20 @@ export function verdictOf(
   const [bgp = noBgp(node)] = explainBgp(service, state, [node]).nodes
   const role = announcements.roleOf(service.key)
   const clients = announcements.clientsOf(service.key)
-  return { layer2: withFailures(layer2, failures), bgp, role: role?.name, whyRole: role?.reason, clients, announced }
+  return {
+    layer2: withFailures(withRole(layer2, role), failures),
+    bgp,
+    role: role?.name,
+    whyRole: role?.reason,
+    clients,
+    announced,
+  }
+}
+
+/** A node can answer although it has lost the election. */
+function withRole(elected: NodeExplanation, role: Role | undefined): NodeExplanation {
+  if (elected.announces || role?.reason === undefined || !['Owner', 'Retaining'].includes(role.name)) return elected
+  return { ...elected, announces: true, reasons: [role.reason] }
 }
 
 /** An elected node without a usable interface does not announce. */

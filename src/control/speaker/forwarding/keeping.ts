@@ -6,11 +6,14 @@ import { AGENT_KEEPING_HOLD_MS, AGENT_KEEPING_PATH, type AgentKeeping, parseAgen
 import type { Clock, HealthPublisher, Logger, Task } from '../../../ports/index.ts'
 import type { LocalGet } from '../../shared/data-plane/index.ts'
 import { pollingTask } from '../../shared/polling.ts'
+import type { NodeAgent } from './node-agent.ts'
 
 export interface KeepingCheckOptions {
   /** The agent's probe port. */
   readonly port: number
   readonly get: LocalGet
+  /** Finds out whether an agent that has failed this request answers at all. */
+  readonly agent: Pick<NodeAgent, 'request' | 'isSilent'>
   readonly membership: Pick<HealthPublisher, 'publishKeeping'>
   readonly clock: Clock
   readonly log: Logger
@@ -20,7 +23,7 @@ export interface KeepingCheckOptions {
 const FIRST_PAUSE_MS = 1000
 const GROWTH = 1.5
 
-export function keepingCheck({ port, get, membership, clock, log }: KeepingCheckOptions): Task {
+export function keepingCheck({ port, get, agent, membership, clock, log }: KeepingCheckOptions): Task {
   const message = `connections may not be kept, because no node agent answers on port ${port}`
   const withoutAgent = { keepsConnections: false, message }
   let known: AgentKeeping | undefined
@@ -29,6 +32,7 @@ export function keepingCheck({ port, get, membership, clock, log }: KeepingCheck
   const read = async () => {
     const path = `${AGENT_KEEPING_PATH}?known=${known?.keepsConnections ?? ''}`
     const result = await get(path, { timeoutMs: AGENT_KEEPING_HOLD_MS + FIRST_PAUSE_MS })
+    if ('error' in result && !agent.isSilent) agent.request('move')
     return 'body' in result ? parseAgentKeeping(result.body) : undefined
   }
   const handle = (answer: AgentKeeping = withoutAgent) => {

@@ -1,38 +1,75 @@
+/** Has the node agent beside this speaker update its rules, and tells the other speakers if it does not answer. */
 import { AGENT_RULES_PATH, type HandoverCause } from '../../../api/index.ts'
 import { Listeners } from '../../../core/collections/listeners.ts'
-import { HANDOVER_MS, type Logger } from '../../../ports/index.ts'
-import { isRefused, type LocalGet } from '../../shared/data-plane/index.ts'
+import {
+  type Clock,
+  HANDOVER_MS,
+  type HealthPublisher,
+  type Logger,
+  type Task,
+  type Timer,
+} from '../../../ports/index.ts'
+import type { LocalGet } from '../../shared/data-plane/index.ts'
 
-/** Has the node agent update its rules. Requests are numbered, and one runs at a time. */
-export class NodeAgent {
+export interface NodeAgentOptions {
+  readonly get: LocalGet
+  readonly membership: Pick<HealthPublisher, 'publishAgentSilence'>
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/** The rest of the time for the agent is needed to find out whether the former owner keeps the address. */
+const TIMEOUT_MS = HANDOVER_MS.agent - 600
+const RETRY_MS = 1000
+
+/** Requests are numbered, and one runs at a time. */
+export class NodeAgent implements Task {
+  readonly name = 'requests to the node agent'
   nextRequest = 1
-  /** The last request that has ended: the rules are written, no agent runs, or the time limit has passed. */
+  /** The last request that the agent has answered. An agent with a lasting problem answers at once. */
   confirmed = 0
+  /** The last request was refused, or has timed out. */
+  isSilent = false
   readonly changes = new Listeners()
-  readonly #get: LocalGet
-  readonly #log: Logger
+  readonly #options: NodeAgentOptions
   #unsent: HandoverCause | undefined
   #running = Promise.resolve()
+  #retry: Timer | undefined
+  #isStopped = false
 
-  constructor(get: LocalGet, log: Logger) {
-    this.#get = get
-    this.#log = log
+  constructor(options: NodeAgentOptions) {
+    this.#options = options
+  }
+
+  start(): void {}
+
+  stop(): void {
+    this.#isStopped = true
+    this.#retry?.cancel()
   }
 
   /** All calls until the request is sent share it. */
   request(cause: HandoverCause): void {
     if (this.#unsent === undefined) this.#running = this.#running.then(() => this.#send())
-    if (this.#unsent !== 'return') this.#unsent = cause
+    // An agent that was silent has missed what other nodes said meanwhile, like one whose link has returned.
+    if (this.#unsent !== 'return') this.#unsent = this.isSilent ? 'return' : cause
   }
 
   async #send(): Promise<void> {
+    const { get, membership, clock, log } = this.#options
     const path = `${AGENT_RULES_PATH}?after=${this.#unsent}`
     const request = this.nextRequest++
     this.#unsent = undefined
-    const result = await this.#get(path, { timeoutMs: HANDOVER_MS.agent })
-    const msg = 'the node agent has not confirmed its rules, so connections through the former owner may be reset'
-    if ('error' in result && !isRefused(result)) this.#log.warn({ event: 'keepConnections', error: result.error, msg })
-    this.confirmed = request
+    this.#retry?.cancel()
+    const result = await get(path, { timeoutMs: TIMEOUT_MS })
+    if (this.#isStopped) return
+    const isSilent = 'error' in result
+    const msg = 'the node agent does not answer, so this node takes no address from an owner that keeps connections'
+    if (isSilent && !this.isSilent) log.warn({ event: 'nodeAgentSilent', error: result.error, msg })
+    if (isSilent) this.#retry = clock.after(RETRY_MS, () => this.request('return'))
+    else this.confirmed = request
+    this.isSilent = isSilent
+    membership.publishAgentSilence?.(isSilent)
     this.changes.notify()
   }
 }

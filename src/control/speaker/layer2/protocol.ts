@@ -108,14 +108,16 @@ export class Layer2Protocol implements AnnounceProtocol {
       const { key } = admitted.service
       const decision = planner.decide(admitted, node)
       const announcement = announcementOf(admitted, decision, local, node)
+      const wasRetained = this.#isRetained(key)
       const states = ownership.decide(key, announcement.addresses, decision, isJoining)
+      if (this.#isRetained(key) !== wasRetained) this.#listeners.notify(key)
       const isStandby = !decision.announces && states.every(({ at }) => at === 'standby')
       const isLeftToOthers = states.some(({ at }) => at === 'waiting') && states.every(({ at }) => at !== 'answering')
       if (isStandby || isLeftToOthers) noteLoss(admitted, decision)
       else noteGain(admitted)
       // A quiet takeover or a wait can end when the node that has the clients changes, wherever it is in the election.
       const isQuiet = isStaying(clients.of(key))
-      const dependsOn = isQuiet || states.some(({ reason }) => reason) ? 'all' : decision.dependsOn
+      const dependsOn = isQuiet || ownership.dependsOnAll(states) ? 'all' : decision.dependsOn
       if (!isStandby) return { ...withFailures(announcement, states), dependsOn }
       if (isQuiet || decision.standbyFor === undefined) return { ...decision, dependsOn }
       // This node is next in the election. It prepares its announcement now, so that a failover needs no election.
@@ -228,20 +230,19 @@ export class Layer2Protocol implements AnnounceProtocol {
     return first.interfaces === 'all' ? 'all' : presentInterfaces(first.interfaces, this.#local())
   }
 
-  /**
-   * Whether clients still use a node whose speaker is absent, for which this one answers. `onChange` reports the end.
-   */
-  isInterimOwner(service: string): boolean {
-    return isBecauseOf('absent speaker', this.#options.clients.of(service))
-  }
-
   clientsOf(service: string): ClientsView | undefined {
     return this.#announced.has(service) ? this.#options.clients.viewOf(service) : undefined
   }
 
-  /** Whether clients probably use another node, so that this one must not be recorded as the owner. */
+  /** Whether clients use another node, or are to. This one must not be recorded as the owner then. */
   isTemporaryOwner(service: string): boolean {
-    return this.isInterimOwner(service) || this.#options.lifecycle.conduct.isCutOff
+    const { clients, lifecycle } = this.#options
+    return isBecauseOf('absent speaker', clients.of(service)) || lifecycle.conduct.isCutOff || this.#isRetained(service)
+  }
+
+  #isRetained(service: string): boolean {
+    const { entries } = this.#options.ownership
+    return entries.of(service).some(({ state }) => state.at === 'answering' && state.because === 'retained')
   }
 
   announcedServices(): string[] {

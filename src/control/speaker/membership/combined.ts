@@ -215,7 +215,11 @@ export class CombinedMembership implements Membership, Task {
   }
 
   publishKeeping(keepsConnections: boolean): void {
-    if (this.#own.setKeeping(keepsConnections)) this.#view.ownReportChanged()
+    if (this.#own.setAgent({ keepsConnections })) this.#view.ownReportChanged()
+  }
+
+  publishAgentSilence(isSilent: boolean): void {
+    if (this.#own.setAgent({ isSilent })) this.#view.ownReportChanged()
   }
 
   peers(): PeerFacts {

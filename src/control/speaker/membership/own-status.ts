@@ -14,7 +14,7 @@ export class OwnStatus {
   #subnets: readonly string[] | undefined
   #withoutNdp: readonly string[] = []
   #addresses: readonly string[] = []
-  #keepsConnections = false
+  #agent = { keepsConnections: false, isSilent: false }
 
   constructor(memberlist: MemberlistMembership, heartbeats: Heartbeats | undefined) {
     this.#memberlist = memberlist
@@ -58,8 +58,8 @@ export class OwnStatus {
   }
 
   /** Returns whether anything new was published. */
-  setKeeping(keepsConnections: boolean): boolean {
-    this.#keepsConnections = keepsConnections
+  setAgent(change: { keepsConnections: boolean } | { isSilent: boolean }): boolean {
+    this.#agent = { ...this.#agent, ...change }
     return this.#publishHealth()
   }
 
@@ -73,7 +73,8 @@ export class OwnStatus {
         subnets: this.#subnets,
         addresses: this.#addresses,
         withoutNdp,
-        ...(this.#keepsConnections && { keepsConnections: true }),
+        ...(this.#agent.keepsConnections && !this.#agent.isSilent && { keepsConnections: true }),
+        ...(this.#agent.isSilent && { isAgentSilent: true }),
       },
     })
     const before = this.#status

@@ -70,6 +70,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   noNodeForwards: KUBE_PROXY,
   noPeerForFamily: ['router', 'set spec.dualStackAddressFamily of the BGPPeer, or add a peer of the other family'],
   noUsableInterface: INTERFACES,
+  nodeAgentSilent: EXPLAIN,
   nodeDrained: ['node', 'uncordon a node, or remove its label metallb.io/drain'],
   nodeLabeledExcludeBalancers: LABEL,
   nodeMissing: EXPLAIN,

@@ -64,12 +64,12 @@ for (const end of ['stops answering', 'is not ready'])
     layer2.subscribe(() => {})
     await pass({ members: others }, { 'node-a': 0 })
     const seen: boolean[] = []
-    layer2.onChange(service => seen.push(layer2.isInterimOwner(service)))
+    layer2.onChange(service => seen.push(layer2.isTemporaryOwner(service)))
     responder.losePreviousOwner('node-b')
     if (end === 'stops answering') responder.losePreviousOwner('node-a')
     await pass({ members: others }, { 'node-a': 0 }, { ready: end !== 'is not ready' })
     assert.deepEqual(seen, [true, false])
-    assert.equal(layer2.isInterimOwner('default/web'), false)
+    assert.equal(layer2.isTemporaryOwner('default/web'), false)
   })
 
 test('clients also stay with a node to which the Service was moved', async () => {

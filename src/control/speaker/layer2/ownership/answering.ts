@@ -1,13 +1,25 @@
+import type { Reason } from '../../../../core/reasons/reason.ts'
 import { HANDOVER_MS } from '../../../../ports/index.ts'
 import { DURATIONS } from './durations.ts'
-import type { Answering, Event, Facts, Lost, QueryResult, State } from './state.ts'
-import { ASK_OWNER, isWaitOver, verifyWatches, yieldTo } from './transitions.ts'
+import {
+  type Answering,
+  type Event,
+  type Facts,
+  type Lost,
+  type QueryResult,
+  STANDBY,
+  type Standby,
+  type State,
+} from './state.ts'
+import { ASK_OWNER, isWaitOver, verifyWatches, waitFor, whyRetain, yieldTo } from './transitions.ts'
+
+const HAS_CLIENTS: Reason = { code: 'owner', message: 'keeps the address, which it has taken from a silent node' }
 
 export function afterAnswering(before: Answering, event: Event, facts: Facts): State {
   const state = isWaitOver(before, event, facts) ? endWait(before, facts) : before
   switch (event.kind) {
     case 'won':
-      return state.because === 'elected' ? state : { ...state, because: 'elected', reason: undefined }
+      return state.reason === undefined ? state : { ...state, because: 'elected', reason: undefined }
     case 'lost':
       return afterLoss(state, event, facts)
     case 'claimed':
@@ -29,11 +41,21 @@ export function afterAnswering(before: Answering, event: Event, facts: Facts): S
   }
 }
 
-function afterLoss(state: Answering, { canServe, ownerAmong, chance }: Lost, { conduct, nowMs }: Facts): State {
-  if (state.because === 'unanswered' && conduct.mayTakeUnanswered && chance !== 'none') return state
+function afterLoss(state: Answering, event: Lost, facts: Facts): State {
+  const { canServe, ownerAmong, chance } = event
+  if (state.because === 'unanswered' && facts.conduct.mayTakeUnanswered && chance !== 'none') return state
+  if (event.waitsOutPause && canServe) return { ...state, reason: state.reason ?? HAS_CLIENTS }
   const hasClients = state.pausedOn.length === 0 && state.previousOwners.length === 0 && state.doubt === undefined
-  const handover = canServe && ownerAmong ? { untilMs: nowMs + HANDOVER_MS.answers, hasClients } : undefined
-  return { at: 'standby', chance, ownerAmong, ownedUntilMs: nowMs, handover }
+  // The failure of this node's own agent does not make it let go.
+  const isRetained = state.because === 'retained' && canServe
+  const reason = isRetained ? event.whyRetain?.() : hasClients && whyRetain(event, facts)
+  if (reason) return { ...state, because: 'retained', reason }
+  const standby = { ...handOver(hasClients, facts), chance, ownerAmong }
+  return canServe && ownerAmong ? standby : { ...standby, handover: undefined }
+}
+
+function handOver(hasClients: boolean, { nowMs }: Facts): Standby {
+  return { ...STANDBY, ownedUntilMs: nowMs, handover: { untilMs: nowMs + HANDOVER_MS.answers, hasClients } }
 }
 
 /** Both a link that resumes and gratuitous packets may take clients from another node. */
@@ -59,13 +81,19 @@ function answerOn(links: readonly string[], state: Answering): Answering {
  * The former owner learns of a takeover a moment later, and claims the address until then. That is no reason to reopen
  * the watches, which would delay the next change. If it goes on announcing, further claims follow.
  */
-function afterClaim(state: Answering, rival: string, link: string, { conduct, nowMs }: Facts): State {
+function afterClaim(state: Answering, rival: string, link: string, facts: Facts): State {
+  const { conduct, nowMs, agent, nodesKeeping } = facts
+  // A winner that wakes from a pause answers until it has found out that this node retains the address.
+  if (state.because === 'retained')
+    return state.query ? state : { ...state, query: { mode: ASK_OWNER, dueMs: nowMs + DURATIONS.winnerGivesWay } }
   const isPaused = state.pausedOn.includes(link)
   const isUpToDate = !conduct.isBehind && conduct.staleness === undefined
   if (!isPaused && isUpToDate && nowMs - state.sinceMs < DURATIONS.takeover) return state
   const hasRivalClients = isPaused || conduct.isolation.fromAddress
   const doubt = state.doubt ?? { sinceMs: nowMs, dueMs: nowMs + DURATIONS.takeover, rival, hasRivalClients }
-  return { ...state, doubt, ownerAmong: new Set([rival]) }
+  const claimed = { ...state, doubt, ownerAmong: new Set([rival]) }
+  const mayBeRetained = agent.isSilent && nodesKeeping?.has(rival) && !isPaused && !state.wait
+  return mayBeRetained ? beginWait(claimed, true, facts) : claimed
 }
 
 /** If two speakers answer for an address, one has missed a change. This one reopens its watches to rule itself out. */
@@ -88,8 +116,13 @@ function followDoubt(state: Answering, facts: Facts): Answering {
 
 function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult, facts: Facts): State {
   if (query.mode.asks === 'all hosts') return outcome === 'unanswered' ? answerOn(query.links ?? [], state) : state
+  if (state.because === 'retained' && speakers.length > 0) return handOver(false, facts)
   const hasClients = (speaker: string) => speaker === state.doubt?.rival && state.doubt.hasRivalClients === true
   const yielded = yieldTo(speakers, hasClients, facts)
   // The rival may have heard this node in the meantime, and let go. So it is asked again once this node is silent.
-  return yielded ? { ...yielded, query: { mode: ASK_OWNER, dueMs: facts.nowMs } } : { ...state, doubt: undefined }
+  if (yielded) return { ...yielded, query: { mode: ASK_OWNER, dueMs: facts.nowMs } }
+  const settled = state.doubt?.dueMs === Infinity ? { ...state, doubt: undefined } : state
+  if (!state.wait || !facts.agent.isSilent || outcome === 'not sent') return settled
+  const keeping = speakers.filter(speaker => facts.nodesKeeping?.has(speaker))
+  return waitFor(keeping, state.wait, facts) ?? endWait(settled, facts)
 }

@@ -67,20 +67,21 @@ export class Ownership implements Task {
 
   /** Takes the result of an election, and returns the state of each address as it holds for the Service. */
   decide(service: string, addresses: readonly AnnouncedAs[], decision: Layer2Decision, isJoining: boolean): State[] {
-    const { announces, candidates, canServe, ownerAmong } = decision
+    const { announces, candidates, canServe, ownerAmong, whyRetain } = decision
     this.observer.hasSeenRecord ||= decision.hasRecord
     const chance = this.observer.hasSeenRecord ? chanceOf(decision) : 'none'
     // Most Services are another node's. They get no entry, unless a takeover may depend on their past.
     if (!announces && chance === 'none' && !this.#options.agent && this.entries.of(service).length === 0) return []
     const result: Won | Lost = announces
       ? { kind: 'won', candidates, isJoining }
-      : { kind: 'lost', canServe, ownerAmong, chance }
+      : { kind: 'lost', canServe, ownerAmong, chance, whyRetain, waitsOutPause: decision.code === 'ownerMayBePausing' }
     return this.#decideAll(service, addresses, result)
   }
 
   /** The Service is announced. After a failover that was prepared, that happens without an election. */
   announced(service: string, addresses: readonly AnnouncedAs[]): void {
-    if (this.statesOf(service).some(({ at }) => at === 'answering')) this.look(service)
+    const answered = this.statesOf(service).filter(({ at }) => at === 'answering')
+    if (answered.length >= addresses.filter(({ failure }) => !failure).length) this.look(service)
     else this.#decideAll(service, addresses, { kind: 'won', candidates: NO_NODES, isJoining: false })
   }
 
@@ -97,6 +98,12 @@ export class Ownership implements Task {
     return this.entries.of(service).flatMap(({ services, state }) => (services.includes(service) ? state : []))
   }
 
+  /** Whether a change of any node can change one of the states, whatever its place in the election. */
+  dependsOnAll(states: readonly State[]): boolean {
+    const mayRetain = (state: State) => this.#options.agent && state.at === 'standby' && state.handover?.hasClients
+    return states.some(state => state.reason || mayRetain(state))
+  }
+
   handedOver(): Address[] {
     return [...this.#waiting].flatMap(({ address, state }) => (state.at === 'standby' && state.handover ? address : []))
   }
@@ -109,9 +116,10 @@ export class Ownership implements Task {
   send(entries: Iterable<Entry>, event: Event): void {
     const due = new Map<Effect, Entry[]>()
     for (const entry of entries) {
-      const [state, effects] = step(entry.state, event, this.observer.facts(entry.services))
+      const facts = this.observer.facts(entry.services)
+      const [state, effects] = step(entry.state, event, facts)
       entry.state = state
-      this.#schedule(entry, this.#options.clock.monotonic())
+      this.#schedule(entry, facts.nowMs)
       for (const effect of effects) due.getOrInsertComputed(effect, () => []).push(entry)
     }
     // Effects come last, because they can cause further events.
@@ -183,7 +191,7 @@ export class Ownership implements Task {
   }
 }
 
-/** If only the recorded owner comes before this node, and the record now names a failed node, the others elect this one. */
+/** It is likely if only the recorded owner comes before this node, because the record may name a failed node by now. */
 function chanceOf({ losesElection, winsWithoutRecord }: Layer2Decision): Chance {
   if (!losesElection) return 'none'
   return winsWithoutRecord ? 'likely' : 'possible'

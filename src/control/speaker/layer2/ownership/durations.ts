@@ -6,6 +6,8 @@ export const DURATIONS = {
   takeover: 300,
   /** Another node may take over from a failed owner within this time. */
   newOwner: 1000,
+  /** A winner whose agent is silent stops answering within this time of hearing the node that retains its address. */
+  winnerGivesWay: 1500,
   /** Reopened watches mostly catch up in this time. */
   catchUp: 1000,
   /** A speaker that has just returned is no missing owner. It has this long to catch up, and to wait for its agent. */

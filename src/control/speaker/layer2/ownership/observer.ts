@@ -40,7 +40,7 @@ interface Send {
   toAddress(address: Address, event: Event): void
 }
 
-const NO_AGENT: Facts['agent'] = { nextRequest: 0, confirmed: 0 }
+const NO_AGENT: Facts['agent'] = { nextRequest: 0, confirmed: 0, isSilent: false }
 
 const othersKeeping = memoizedByName(
   (self, reports: ReadonlyMap<string, NodeReport>) =>
@@ -56,6 +56,7 @@ export class Observer {
   #pausedLinks: readonly string[] = []
   /** The paused links that have not got their carrier back. */
   #downLinks = new Set<string>()
+  #cutOffMs = -Infinity
   #reunionMs = -Infinity
   #reachedApiMs = -Infinity
   /** How many checks of the API server were requested since the running one began, with that one. */
@@ -87,6 +88,9 @@ export class Observer {
       membership.onReunion?.(who => {
         if (who === 'all speakers') this.#reunionMs = clock.monotonic()
       }),
+      lifecycle.subscribe(['isCutOff'], () => {
+        this.#cutOffMs = clock.monotonic()
+      }),
       interfaces.subscribe(() => this.#pauseLinks()),
       lifecycle.subscribe(['pausedLinks'], () => this.#pauseLinks()),
       lifecycle.subscribe(['name', 'isBehind', 'staleness', 'mayTakeUnanswered'], () =>
@@ -114,9 +118,11 @@ export class Observer {
       previousMacs,
       agent: agent ?? NO_AGENT,
       nodesKeeping: agent ? members && othersKeeping(node, membership.reports()) : NO_NODES,
+      keepsConnections: membership.reports().get(node)?.keepsConnections === true,
       members,
       isStarting: other => membership.starting?.().has(other) === true,
       isIsolated: other => membership.isolated?.().has(other) === true,
+      cutOffMs: lifecycle.conduct.isCutOff ? Infinity : this.#cutOffMs,
       reunionMs: this.#reunionMs,
       reachedApiMs: this.#reachedApiMs,
     }

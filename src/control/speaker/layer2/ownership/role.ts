@@ -16,7 +16,7 @@ export function roleOf(states: readonly State[], hasCarrier: (link: string) => b
   const paused = state.pausedOn.filter(hasCarrier)
   if (paused.length > 0) return { name: 'Paused', reason: state.wait ? WAITING_FOR_AGENT : catchesUp(paused) }
   if (state.previousOwners.length > 0) return { name: 'Interim', reason: answersFor(state.previousOwners) }
-  return { name: 'Owner', reason }
+  return { name: state.because === 'retained' ? 'Retaining' : 'Owner', reason }
 }
 
 function catchesUp(links: readonly string[]): Reason {

@@ -5,7 +5,7 @@
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { DURATIONS } from './durations.ts'
 import type { Event, Facts, QueryResult, Standby, State } from './state.ts'
-import { ASK_OWNER_PATIENTLY, answer, takeFrom, verifyWatches } from './transitions.ts'
+import { ASK_OWNER_PATIENTLY, answer, takeFrom, verifyWatches, whyRetain } from './transitions.ts'
 
 const UNANSWERED: Reason = {
   code: 'apiServerLost',
@@ -20,8 +20,11 @@ export function afterStandby(state: Standby, event: Event, facts: Facts): State 
       const ownerAmong = state.ownerAmong ?? (event.isJoining ? event.candidates : undefined)
       return takeFrom(ownerAmong?.intersection(event.candidates), facts)
     }
-    case 'lost':
+    case 'lost': {
+      const reason = handover?.hasClients ? whyRetain(event, facts) : undefined
+      if (reason) return { ...answer('retained', facts), reason }
       return { ...state, ownerAmong: event.ownerAmong, chance: event.chance }
+    }
     case 'new owner announced':
       return handover ? { ...state, handover: { ...handover, hasClients: false } } : state
     case 'speakers changed without API':

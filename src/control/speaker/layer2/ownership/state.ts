@@ -34,8 +34,11 @@ export interface Waiting extends Common {
 
 export interface Answering extends Common, PreviousOwners {
   readonly at: 'answering'
-  /** `unanswered`: it has lost an election that may be outdated, and nobody else answers. */
-  readonly because: 'elected' | 'unanswered'
+  /**
+   * `unanswered`: it has lost an election that may be outdated, and nobody else answers. `retained`: it has lost to a
+   * node whose agent does not answer.
+   */
+  readonly because: 'elected' | 'unanswered' | 'retained'
   readonly sinceMs: number
   /** Links that have been down. Another node may answer there, so this one does not yet. */
   readonly pausedOn: readonly string[]
@@ -93,6 +96,9 @@ export interface Won {
 export interface Lost extends Pick<Standby, 'ownerAmong' | 'chance'> {
   readonly kind: 'lost'
   readonly canServe: boolean
+  /** This node would win, but a silent node that comes before it may only be pausing. */
+  readonly waitsOutPause?: boolean
+  readonly whyRetain?: () => Reason | undefined
 }
 
 export interface QueryResult {
@@ -128,12 +134,16 @@ export interface Facts extends PreviousOwners {
   readonly conduct: Conduct
   readonly pausedLinks: readonly string[]
   /** Requests to the node agent are numbered. */
-  readonly agent: { readonly nextRequest: number; readonly confirmed: number }
+  readonly agent: { readonly nextRequest: number; readonly confirmed: number; readonly isSilent: boolean }
+  /** This node's agent keeps connections. */
+  readonly keepsConnections: boolean
   /** The other nodes whose agents keep connections. Empty if this node has none; undefined without memberlist. */
   readonly nodesKeeping: ReadonlySet<string> | undefined
   readonly members: ReadonlySet<string> | undefined
   readonly isStarting: (node: string) => boolean
   readonly isIsolated: (node: string) => boolean
+  /** When this node was last cut off. The others have kept the clients of what it took then. */
+  readonly cutOffMs: number
   /** When a speaker last returned, and when the API server last answered after a change among the speakers. */
   readonly reunionMs: number
   readonly reachedApiMs: number

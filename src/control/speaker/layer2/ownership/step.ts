@@ -4,7 +4,7 @@ import { DURATIONS } from './durations.ts'
 import { afterWaiting, afterYielded } from './elected.ts'
 import { afterStandby } from './standby.ts'
 import type { Effect, Event, Facts, Query, State } from './state.ts'
-import { ASK_ANY_HOST, ASK_ONCE, ASK_OWNER, ASK_OWNER_PATIENTLY, WAITING_FOR_AGENT } from './transitions.ts'
+import { ASK_ANY_HOST, ASK_ONCE, ASK_OWNER, ASK_OWNER_PATIENTLY, askWhoRetains } from './transitions.ts'
 
 export function step(before: State, event: Event, facts: Facts): [State, Effect[]] {
   // The result of a query from an earlier state is old evidence.
@@ -51,9 +51,14 @@ function nextQuery(state: State, event: Event, facts: Facts): Query | undefined 
 }
 
 /** A node that leaves an address to another one keeps checking that the address is answered. */
-function routineQuery(state: State, { nowMs, conduct, members }: Facts): Query | undefined {
+function routineQuery(state: State, facts: Facts): Query | undefined {
+  const { nowMs, conduct, members, agent } = facts
   const dueMs = nowMs + DURATIONS.queryAgain
   const pauseMs = DURATIONS.betweenQueries
+  if (state.wait && agent.isSilent)
+    return state.reason?.code === 'nodeAgentSilent' && state.at === 'waiting'
+      ? { mode: ASK_OWNER, dueMs, pauseMs }
+      : askWhoRetains(facts)
   switch (state.at) {
     case 'standby':
       if (conduct.name !== 'Isolated(API)') return undefined
@@ -84,7 +89,8 @@ function effectsOf(before: State, state: State, event: Event): Effect[] {
   if (!isElection && (state.at !== before.at || hasNewReason || (isProvisional && event.kind === 'look')))
     effects.push('decide again')
   else if (!isElection && hasNewRow) effects.push('commit')
-  if (hasNewReason && state.reason && state.reason !== WAITING_FOR_AGENT) effects.push('log reason')
+  if (hasNewReason && state.reason && !['owner', 'waitingForAgent'].includes(state.reason.code))
+    effects.push('log reason')
   if (state.wait && state.wait !== before.wait) effects.push('ask agent')
   if (state.doubt?.reopensWatches && state.doubt !== before.doubt) effects.push('verify watches')
   const isAnnouncementDue = before.wait?.announces || event.kind === 'announce again'

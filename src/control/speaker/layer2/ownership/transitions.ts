@@ -1,7 +1,9 @@
 /** What several states have in common. */
+import { staysForAgent } from '../../../../core/announcement/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
-import type { ScanMode } from '../../../../ports/index.ts'
-import type { Answering, Doubt, Event, Facts, State, Waiting, Yielded } from './state.ts'
+import { HANDOVER_MS, type ScanMode } from '../../../../ports/index.ts'
+import { DURATIONS } from './durations.ts'
+import type { Answering, Doubt, Event, Facts, Lost, Query, State, Wait, Waiting, Yielded } from './state.ts'
 
 /** A frame may be lost, so a query without an answer is repeated. The more so, the less clients can be waiting. */
 export const ASK_ONCE: ScanMode = { asks: 'all hosts', attempts: 1 }
@@ -24,6 +26,22 @@ export function takeFrom(nodes: ReadonlySet<string> | undefined, facts: Facts): 
   const ownerAmong = nodes?.intersection(facts.nodesKeeping ?? nodes)
   if (!ownerAmong?.size) return answer('elected', facts)
   return { at: 'waiting', reason: WAITING_FOR_AGENT, ownerAmong, wait: { request: facts.agent.nextRequest } }
+}
+
+/** Only a node that keeps connections has any to protect from the winner's silent agent. */
+export function whyRetain(event: Lost, { keepsConnections, cutOffMs, nowMs }: Facts): Reason | undefined {
+  return event.canServe && keepsConnections && nowMs - cutOffMs > HANDOVER_MS.answers ? event.whyRetain?.() : undefined
+}
+
+/** The former owner first has to learn that this node's agent is silent. */
+export function askWhoRetains({ nowMs }: Facts): Query {
+  return { mode: ASK_OWNER, dueMs: nowMs + DURATIONS.takeover }
+}
+
+/** The agent does not answer, and one of the speakers has just answered for the address. It stays there. */
+export function waitFor([owner]: readonly string[], wait: Wait, { node }: Facts): Waiting | undefined {
+  if (owner === undefined) return undefined
+  return { at: 'waiting', reason: staysForAgent(owner, node), ownerAmong: new Set([owner]), wait }
 }
 
 /**
