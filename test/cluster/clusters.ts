@@ -31,7 +31,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   },
   { name: 'switch', nodes: 2, proxy: 'nftables', scenarios: ['helm-upgrade', 'return-path'] },
   { name: 'last-release', nodes: 2, proxy: 'nftables', scenarios: ['last-release'] },
-  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health', 'flaps'] },
+  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health', 'flaps', 'second-faults'] },
   { name: 'iptables', nodes: 2, ...QUICK, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'frr', nodes: 1, ...QUICK, images: 'frr', scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   {
