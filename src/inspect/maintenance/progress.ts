@@ -87,6 +87,6 @@ export function pendingMoves(keys: readonly string[], now: Situation): Outcome |
   if (retained.length === 0)
     return { kind: 'waiting', message: `${counted(pending.length, 'Service')} to move: ${listOf(pending)}` }
   const nodes = shortList([...new Set(retained.flatMap(key => now.ownerOf(key) ?? []))])
-  const message = `the node agent on ${nodes} to answer, because a move would reset the connections of ${listOf(retained)}`
-  return { kind: 'waiting', message }
+  const why = `a move would reset the connections of ${listOf(retained)}`
+  return { kind: 'waiting', message: `the node agent on ${nodes} to answer, because ${why}` }
 }

@@ -11,7 +11,7 @@ import { setTable } from '../../framework/faults/network.ts'
 import { boundMs } from '../../framework/guarantees/bounds.ts'
 import { kubectl, metallbctl, mustRunMetallbctl, node } from '../../framework/kubernetes/cluster.ts'
 import { faults } from '../../framework/kubernetes/faults.ts'
-import { restartSpeaker, untilConnectionsAreKept } from '../../framework/kubernetes/installation.ts'
+import { untilConnectionsAreKept } from '../../framework/kubernetes/installation.ts'
 import { machine, signalOn } from '../../framework/kubernetes/machine.ts'
 import { AGENT, beginWithClaims, FLAPS, install, OWNER, SUCCESSORS, UDP, type Watched } from './moving-addresses.ts'
 
@@ -44,7 +44,8 @@ async function crashAgent(t: TestContext, name: string): Promise<Repair> {
 
 /** Kubelet doubles its pause after each crash of a container. A new Pod begins without one. */
 async function forgetCrashes(name: string): Promise<void> {
-  await restartSpeaker(name)
+  await kubectl('delete', 'pods', '--selector=component=return-path', `--field-selector=spec.nodeName=${name}`)
+  await kubectl('rollout', 'status', 'daemonset/metallb-return-path')
   await untilConnectionsAreKept()
 }
 

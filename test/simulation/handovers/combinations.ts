@@ -3,7 +3,7 @@ import type { FaultKind } from '../../framework/faults/kinds.ts'
 import { FORMER, HANDOVERS, type Handover, NEW, NODES, type TimedFault } from './kinds.ts'
 
 export interface Combination {
-  /** Such as `flap/killed-agent/new/-500`: the hand-over, the second fault, its node, and its offset in milliseconds. */
+  /** Such as `flap/killed-agent/new/-500`: the hand-over, the second fault, its node and its offset in ms. */
   readonly name: string
   readonly handover: Handover
   readonly second: readonly TimedFault[]
