@@ -3,11 +3,10 @@ import { systemRandom as random } from '../../src/adapters/system/random.ts'
 import { systemStreams } from '../../src/adapters/system/tcp.ts'
 import { openUdp } from '../../src/adapters/system/udp.ts'
 import { keyringOf } from '../../src/apps/speaker/memberlist-keys.ts'
-import { parseAddress } from '../../src/core/ip/index.ts'
+import { addressBytes, parseAddress } from '../../src/core/ip/index.ts'
 import { type DatagramSocket, silent } from '../../src/ports/index.ts'
 import { type EnvelopeOptions, unwrapPacket, wrapPacket } from '../../src/protocols/memberlist/envelope/index.ts'
 import { LAN } from '../../src/protocols/memberlist/index.ts'
-import { addrBytes } from '../../src/protocols/memberlist/member.ts'
 import { type Alive, decodeMessage, encodeMessage, type Message } from '../../src/protocols/memberlist/message/index.ts'
 import { Streams } from '../../src/protocols/memberlist/streams.ts'
 import type { Setup, Speaker } from './index.ts'
@@ -54,7 +53,7 @@ export class SimulatedMembers {
     socket.receive(({ data, from }) => {
       for (const bytes of unwrapPacket(data, this.#envelope)) this.#handle(socket, decodeMessage(bytes), from)
     })
-    const addr = addrBytes(parseAddress(address)!)
+    const addr = addressBytes(parseAddress(address)!)
     this.#announce(socket, { kind: 'alive', incarnation: 1, node, addr, port: PORT, meta, vsn: VERSIONS })
   }
 

@@ -1,4 +1,6 @@
 /** On which interfaces a speaker may announce at all. */
+
+import { isLinkLocal } from '../../core/ip/index.ts'
 import type { NetworkInterface } from '../../ports/index.ts'
 
 export type Ineligible = 'excluded' | 'down' | 'hasMaster' | 'noArp' | 'noBroadcast' | 'notEthernet' | 'noLinkLocal'
@@ -17,7 +19,7 @@ export function ndpIneligible(link: NetworkInterface, excluded: (name: string) =
 
 /** The first fe80::/10 address (RFC 4291 section 2.5.6). */
 export function linkLocal(link: NetworkInterface) {
-  return link.addresses.find(({ address }) => address.family === 'ipv6' && address.value >> 118n === 0x3fan)?.address
+  return link.addresses.find(({ address }) => isLinkLocal(address))?.address
 }
 
 /** The first IPv4 address, as a signed 32-bit number. */

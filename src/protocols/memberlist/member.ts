@@ -1,4 +1,4 @@
-import { type Address, formatAddress } from '../../core/ip/index.ts'
+import { type Address, addressFromBytes, formatAddress } from '../../core/ip/index.ts'
 import type { SpeakerLiveness } from '../../ports/index.ts'
 
 /** One node, as this node knows it. */
@@ -26,24 +26,12 @@ export const isPresent = ({ state }: Member) => state === 'alive' || state === '
 
 export const isGone = ({ state }: Member) => state === 'dead' || state === 'left'
 
-const MAPPED = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff]
-
 /** Reads IPv4 in 4 or 16 bytes, and IPv6. Returns undefined unless it is a unicast address. */
 export function addressOf(addr: Uint8Array): Address | undefined {
-  const mapped = addr.length === 16 && MAPPED.every((byte, at) => addr[at] === byte)
-  const bytes = mapped ? addr.subarray(12) : addr
-  if (bytes.length !== 4 && bytes.length !== 16) return undefined
-  let value = 0n
-  for (const byte of bytes) value = (value << 8n) | BigInt(byte)
-  const multicast = bytes.length === 4 ? bytes[0]! >= 224 : bytes[0] === 0xff
-  if (value === 0n || multicast) return undefined
-  return { family: bytes.length === 4 ? 'ipv4' : 'ipv6', value }
-}
-
-/** 4 or 16 bytes. */
-export function addrBytes({ family, value }: Address): Uint8Array {
-  const length = family === 'ipv4' ? 4 : 16
-  return Uint8Array.from({ length }, (_, at) => Number((value >> BigInt(8 * (length - 1 - at))) & 0xffn))
+  const address = addressFromBytes(addr)
+  if (address === undefined || address.value === 0n) return undefined
+  const isMulticast = address.family === 'ipv4' ? address.value >> 24n >= 224n : address.value >> 120n === 0xffn
+  return isMulticast ? undefined : address
 }
 
 export function sameBytes(left: Uint8Array, right: Uint8Array): boolean {

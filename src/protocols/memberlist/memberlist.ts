@@ -1,4 +1,4 @@
-import { type Address, formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { type Address, addressBytes, formatAddress, parseAddress } from '../../core/ip/index.ts'
 import type {
   Clock,
   DatagramSocket,
@@ -15,7 +15,7 @@ import { directReceivers } from './direct-receivers.ts'
 import type { EnvelopeOptions, Keyring } from './envelope/index.ts'
 import { PacketError } from './errors.ts'
 import { Gossip } from './gossip.ts'
-import { addrBytes, addressOf, isPresent, type Member, sameBytes } from './member.ts'
+import { addressOf, isPresent, type Member, sameBytes } from './member.ts'
 import { Members } from './members.ts'
 import {
   encodeMessage,
@@ -287,7 +287,7 @@ export class Memberlist {
 
   get #source(): Source {
     const { address, port, name } = this.#options
-    return { sourceAddr: addrBytes(address), sourcePort: port, sourceNode: name }
+    return { sourceAddr: addressBytes(address), sourcePort: port, sourceNode: name }
   }
 
   get #envelope(): EnvelopeOptions {
@@ -298,7 +298,7 @@ export class Memberlist {
   #announce(): void {
     const { address, port, delegateVersions = [0, 0, 0] } = this.#options
     const vsn = Uint8Array.from([...PROTOCOL, ...delegateVersions])
-    this.#members.announce({ addr: addrBytes(address), port, vsn, meta: this.#meta })
+    this.#members.announce({ addr: addressBytes(address), port, vsn, meta: this.#meta })
   }
 
   #timingOf({ meta }: Member): ProbeTiming {

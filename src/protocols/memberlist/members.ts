@@ -1,4 +1,4 @@
-import { formatAddress } from '../../core/ip/index.ts'
+import { formatAddress, sameAddress } from '../../core/ip/index.ts'
 import type { Clock, Logger, MemberEvent } from '../../ports/index.ts'
 import { healthAfter, type SuspicionBounds, suspicionBounds } from './arithmetic.ts'
 import type { MemberlistConfig, ProbeTiming } from './config.ts'
@@ -323,5 +323,5 @@ const EMPTY = new Uint8Array()
 const endpointOf = ({ address, port }: Member) => `${formatAddress(address)}:${port}`
 
 function hasSameAddress(left: Member, { address, port }: Member): boolean {
-  return left.address.family === address.family && left.address.value === address.value && left.port === port
+  return sameAddress(left.address, address) && left.port === port
 }

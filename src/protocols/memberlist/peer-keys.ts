@@ -1,4 +1,4 @@
-import { type Address, formatAddress } from '../../core/ip/index.ts'
+import { type Address, formatAddress, sameAddress } from '../../core/ip/index.ts'
 import type { Aead } from '../../ports/index.ts'
 import type { Keyring } from './envelope/index.ts'
 import { MAX_MEMBERS, type Members } from './members.ts'
@@ -35,10 +35,10 @@ export class PeerKeys {
     return last !== undefined && keyring.keys.includes(last) ? [last] : keyring.keys
   }
 
-  #acceptsFirstKey({ family, value }: Address): boolean {
+  #acceptsFirstKey(peer: Address): boolean {
     const { members, acceptsFirstKey } = this.#options
     // A dead node may have had the address before.
-    const records = members.all().filter(({ address }) => address.value === value && address.family === family)
+    const records = members.all().filter(({ address }) => sameAddress(address, peer))
     return records.length > 0 && records.every(({ meta }) => acceptsFirstKey(meta))
   }
 }

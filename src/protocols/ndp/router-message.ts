@@ -1,5 +1,5 @@
 /** Router Solicitation and Advertisement (RFC 4861 sections 4.1, 4.2, 6.1.1 and 6.1.2). */
-import type { Mac } from '../../core/ip/index.ts'
+import { isLinkLocal, type Mac } from '../../core/ip/index.ts'
 import { Reader, Writer } from '../bytes/index.ts'
 import { UNSPECIFIED } from './address.ts'
 import { decodeOptions, malformed, putLinkLayer, SOURCE_LINK_LAYER } from './message.ts'
@@ -52,7 +52,7 @@ export function decodeRouterPacket(bytes: Uint8Array): RouterPacket {
       throw malformed('a link-layer address, but no source', 8)
     return { ...ends, message: { kind: 'router solicitation', ...option } }
   }
-  if (!isLinkLocal(ends.source)) throw malformed('a source that is not link-local', 0)
+  if (!isLinkLocal({ family: 'ipv6', value: ends.source })) throw malformed('a source that is not link-local', 0)
   const hopLimit = reader.u8()
   reader.skip(1)
   const lifetime = reader.u16()
@@ -77,9 +77,4 @@ export function encodeRouterPacket({ message, ...ends }: RouterPacket): Uint8Arr
   }
   putLinkLayer(writer, SOURCE_LINK_LAYER, message.linkLayer)
   return sealPacket({ ...ends, body: writer.finish() })
-}
-
-/** fe80::/10 */
-function isLinkLocal(address: bigint): boolean {
-  return address >> 118n === 0x3fan
 }

@@ -1,9 +1,15 @@
 /** The addresses of this node that a session can use as next hop. */
-import { type Address, type Family, isLoopback, sameAddress } from '../../../core/ip/index.ts'
+import {
+  type Address,
+  BITS,
+  type Family,
+  isInSubnet,
+  isLinkLocal,
+  isLoopback,
+  sameAddress,
+} from '../../../core/ip/index.ts'
 import type { InterfaceAddress, NetworkInterface, StreamEndpoint } from '../../../ports/index.ts'
-import { isLinkLocal, type LocalAddresses } from '../../../protocols/bgp/index.ts'
-
-const BITS = { ipv4: 32, ipv6: 128 } as const
+import type { LocalAddresses } from '../../../protocols/bgp/index.ts'
 
 /** The interface that has the address. */
 export function interfaceOf(address: Address, interfaces: readonly NetworkInterface[]): NetworkInterface | undefined {
@@ -17,13 +23,7 @@ export function scopeOf(own: Address, interfaces: readonly NetworkInterface[]): 
 
 /** Whether an interface has an address of the same network. */
 export function isOnLink(peer: Address, interfaces: readonly NetworkInterface[]): boolean {
-  const bits = BITS[peer.family]
-  return interfaces.some(({ addresses }) =>
-    addresses.some(({ address, length }) => {
-      const host = BigInt(bits - length)
-      return address.family === peer.family && length < bits && address.value >> host === peer.value >> host
-    }),
-  )
+  return interfaces.some(link => isInSubnet(peer, link))
 }
 
 /** The next hops that routes can have in this session. */

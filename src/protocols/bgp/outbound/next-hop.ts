@@ -1,4 +1,4 @@
-import type { Address, Family } from '../../../core/ip/index.ts'
+import { type Address, type Family, isLinkLocal } from '../../../core/ip/index.ts'
 
 /** Addresses of this node that can be next hops in a session. */
 export interface LocalAddresses {
@@ -51,9 +51,4 @@ function textOf(hop: NextHopChoice): string {
   const addresses =
     hop.kind === 'next hop' ? [hop.address] : hop.kind === 'mp reach' ? [hop.nextHop, hop.linkLocal] : []
   return [hop.kind, ...addresses.map(address => address?.value)].join(' ')
-}
-
-/** fe80::/10 */
-export function isLinkLocal({ family, value }: Address): boolean {
-  return family === 'ipv6' && value >> 118n === 0x3fan
 }
