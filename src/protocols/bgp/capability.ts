@@ -99,7 +99,10 @@ const CODECS: { readonly [K in Exclude<Kind, 'unknown'>]: Codec<K> } = {
   },
   'add-path': {
     code: 69,
-    decode: value => ({ kind: 'add-path', families: all(value, () => addPathFamily(value)).filter(isDefined) }),
+    decode: value => ({
+      kind: 'add-path',
+      families: all(value, () => addPathFamily(value)).filter(one => one !== undefined),
+    }),
     encode: ({ families }, value) => {
       for (const { afi, safi, mode } of families)
         value
@@ -142,10 +145,6 @@ function all<T>(value: Reader, read: () => T): T[] {
   const found: T[] = []
   while (value.remaining > 0) found.push(read())
   return found
-}
-
-function isDefined<T>(value: T | undefined): value is T {
-  return value !== undefined
 }
 
 function decodeGracefulRestart(value: Reader): GracefulRestart {

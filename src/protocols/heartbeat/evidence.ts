@@ -13,10 +13,11 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
   for (const peer of heard) {
     const nodes = unheardBy(peer, present)
     if (nodes.length > 0) unheard.set(peer.node, nodes)
-    else for (const node of peer.missing) append(confirmedBy, node, peer.node)
+    else for (const node of peer.missing) confirmedBy.getOrInsert(node, []).push(peer.node)
   }
   for (const peer of peers.values())
-    if (peer.state === 'left') for (const node of missingWhenItLeft(peer, peers)) append(confirmedBy, node, peer.node)
+    if (peer.state === 'left')
+      for (const node of missingWhenItLeft(peer, peers)) confirmedBy.getOrInsert(node, []).push(peer.node)
   const evidence = new Map<string, DirectEvidence>()
   for (const [node, { state, joining, held, heardMs, interfaces, report, isOverdue, missing }] of peers) {
     const missesThisNode = missing.includes(self)
@@ -41,12 +42,6 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
 /** Nodes that were missing for a speaker when it stopped, unless they were heard since. */
 function missingWhenItLeft({ missing, heardMs }: Peer, peers: ReadonlyMap<string, Peer>): readonly string[] {
   return missing.filter(node => (peers.get(node)?.heardMs ?? heardMs) < heardMs)
-}
-
-function append(lists: Map<string, string[]>, key: string, value: string): void {
-  const list = lists.get(key)
-  if (list === undefined) lists.set(key, [value])
-  else list.push(value)
 }
 
 /** A node that returns, for example after a partition, is heard by every peer after this many intervals. */

@@ -24,10 +24,7 @@ export function routesOf(
 ): (PassingRoute & { readonly holders: number })[] {
   const chains = new Map<bigint, Address[]>()
   for (const { address, claims } of [...holders].sort((a, b) => compareAddresses(a.address, b.address)))
-    for (const claim of claims) {
-      if (!chains.has(claim)) chains.set(claim, [])
-      chains.get(claim)!.push(address)
-    }
+    for (const claim of claims) chains.getOrInsert(claim, []).push(address)
   return [...chains].map(([value, chain]) => ({
     index,
     address: { family: own.family, value },

@@ -6,10 +6,7 @@ export function withFrrK8sNames(metrics: Metrics): Metrics {
   const gauges = new Map<string, DoubleGauge>()
   return {
     histogram: description => metrics.histogram(description),
-    gauge(description) {
-      const gauge = gauges.getOrInsertComputed(description.name, () => new DoubleGauge(metrics, description))
-      return gauge
-    },
+    gauge: description => gauges.getOrInsertComputed(description.name, () => new DoubleGauge(metrics, description)),
     counter(description): Counter {
       const [ours, theirs] = [metrics.counter(description), metrics.counter(frrK8s(description))]
       return {
@@ -53,7 +50,7 @@ class DoubleGauge implements Gauge {
   #show(labels: MetricLabels, value: number | undefined): void {
     const theirs = withoutPort(this.#name, labels)
     const key = JSON.stringify(theirs)
-    const values = this.#values.get(key) ?? new Map<string, number>()
+    const values = this.#values.getOrInsert(key, new Map())
     if (value === undefined) values.delete(JSON.stringify(labels))
     else values.set(JSON.stringify(labels), value)
     if (values.size === 0) {
@@ -61,7 +58,6 @@ class DoubleGauge implements Gauge {
       this.#theirs.remove(theirs)
       return
     }
-    this.#values.set(key, values)
     this.#theirs.set(together(this.#name, [...values.values()]), theirs)
   }
 }

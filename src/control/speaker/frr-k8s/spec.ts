@@ -38,14 +38,13 @@ export function specOf(config: Peers, routes: Routes, options: SpecOptions): Frr
     const { myAsn, routerId, vrf } = peer
     const id = routerId && formatAddress(routerId)
     const key = `${myAsn}@${id ?? ''}@${vrf ?? ''}`
-    const router: RouterParts = routers.get(key) ?? {
+    const router = routers.getOrInsert(key, {
       asn: myAsn,
       ...(id && { id }),
       ...(vrf && { vrf }),
       neighbors: new Map(),
       all: new Set(),
-    }
-    routers.set(key, router)
+    })
     const advertised = [...routes.routesFor(peer.name)].filter(({ prefix }) => familiesOf(peer).includes(prefix.family))
     for (const { prefix } of advertised) router.all.add(formatPrefix(prefix))
     const { address, interface: name } = endpointOf(peer)
@@ -99,17 +98,12 @@ function advertiseOf(peer: Peer, advertised: readonly Route[]): NonNullable<FrrN
   const byCommunity = new Map<string, string[]>()
   const byLocalPref = new Map<number, string[]>()
   const byPrepend = new Map<number, string[]>()
-  const put = <Key>(map: Map<Key, string[]>, key: Key, prefix: string) => {
-    const prefixes = map.get(key)
-    if (prefixes === undefined) map.set(key, [prefix])
-    else prefixes.push(prefix)
-  }
   const routes = advertised.map(({ prefix, attributes }) => ({ prefix: formatPrefix(prefix), ...attributes }))
   routes.sort((a, b) => (a.prefix < b.prefix ? -1 : 1))
   for (const { prefix, communities, localPref, prepend } of routes) {
-    for (const community of communities) put(byCommunity, communityText(community), prefix)
-    if (localPref) put(byLocalPref, localPref, prefix) // upstream's FRR modes treat 0 as not set
-    if (prepend && acceptsPrepend(peer)) put(byPrepend, prepend, prefix)
+    for (const community of communities) byCommunity.getOrInsert(communityText(community), []).push(prefix)
+    if (localPref) byLocalPref.getOrInsert(localPref, []).push(prefix) // upstream's FRR modes treat 0 as not set
+    if (prepend && acceptsPrepend(peer)) byPrepend.getOrInsert(prepend, []).push(prefix)
   }
   const withCommunity = [...byCommunity].sort(([a], [b]) => (a < b ? -1 : 1))
   const withLocalPref = [...byLocalPref].sort(([a], [b]) => a - b)

@@ -7,12 +7,12 @@ export class SequenceNumbers {
 
   /** The numbers of the entries. `entries` is the whole new content of the list. */
   of(list: string, entries: readonly string[]): number[] {
-    const before = this.#lists.get(list)
+    const wanted = new Set(entries)
     const kept = new Map(
-      entries.flatMap(entry => {
-        const number = before?.get(entry)
-        return number === undefined ? [] : [[entry, number] as const]
-      }),
+      this.#lists
+        .get(list)
+        ?.entries()
+        .filter(([entry]) => wanted.has(entry)),
     )
     const taken = new Set(kept.values())
     let next = 1

@@ -80,8 +80,7 @@ export class MemberlistMembership implements Task {
   readonly refused: RefusedPackets
   readonly #options: MemberlistMembershipOptions
   readonly #listeners = new Listeners<MemberEvent>()
-  readonly #whenJoined: Promise<void>
-  #resolveJoined = () => {}
+  readonly #firstJoin = Promise.withResolvers<void>()
   #joined = false
   #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
   #evidenceOf: (node: string) => DirectEvidence | undefined = () => undefined
@@ -95,9 +94,6 @@ export class MemberlistMembership implements Task {
   constructor(options: MemberlistMembershipOptions) {
     this.#options = options
     this.refused = new RefusedPackets('memberlist', options, from => this.#isSpeaker(from))
-    this.#whenJoined = new Promise(resolve => {
-      this.#resolveJoined = resolve
-    })
   }
 
   async start(): Promise<void> {
@@ -223,7 +219,7 @@ export class MemberlistMembership implements Task {
   }
 
   whenJoined(): Promise<void> {
-    return this.#whenJoined
+    return this.#firstJoin.promise
   }
 
   subscribe(listener: (event: MemberEvent) => void): () => void {
@@ -289,9 +285,8 @@ export class MemberlistMembership implements Task {
   }
 
   #setJoined(): void {
-    if (this.#joined) return
     this.#joined = true
-    this.#resolveJoined()
+    this.#firstJoin.resolve()
   }
 
   #notify(event: MemberEvent): void {

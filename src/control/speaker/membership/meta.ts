@@ -1,3 +1,4 @@
+import { memoized } from '../../../core/collections/memoized.ts'
 import { type Mac, parseMac } from '../../../core/ip/index.ts'
 import type { SpeakerStatus } from '../../../ports/index.ts'
 import { decodeHealth, encodeHealth } from '../../../protocols/heartbeat/index.ts'
@@ -61,19 +62,17 @@ export function publishable(interfaces: readonly string[] | undefined): readonly
   return names.join('/').length <= ROOM ? names : undefined
 }
 
-/** Decoded meta, because every packet needs that of every member. */
-const decoded = new WeakMap<Uint8Array, SpeakerMeta>()
-
-/** Ignores unknown words, which later versions may add. Any other meta means a full member with the usual timing. */
-export function readMeta(meta: Uint8Array): SpeakerMeta {
-  const cached = decoded.get(meta)
-  if (cached !== undefined) return cached
+/**
+ * Ignores unknown words, which later versions may add. Any other meta means a full member with the usual timing. The
+ * result is cached, because every packet needs the meta of every member.
+ */
+export const readMeta = memoized((meta: Uint8Array): SpeakerMeta => {
   const text = String.fromCharCode(...meta.subarray(0, MAX_META))
   const [list = '', names] = text.startsWith(PREFIX) ? halves(text.slice(PREFIX.length)) : []
   const words = new Set(list.split(','))
   const macs = [...words].flatMap(word => macIn(word) ?? [])
   const announceRequest = [...words].find(word => word.startsWith(ANNOUNCE))?.slice(ANNOUNCE.length)
-  const read = {
+  return {
     fast: words.has(WORDS.fast),
     heartbeats: words.has(WORDS.heartbeats),
     joining: words.has(WORDS.joining),
@@ -85,9 +84,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     ...(words.has(RETURNING) && { returning: true }),
     ...(announceRequest !== undefined && { announceRequest }),
   }
-  decoded.set(meta, read)
-  return read
-}
+})
 
 function macIn(word: string): Mac | undefined {
   if (!word.startsWith(MAC)) return undefined

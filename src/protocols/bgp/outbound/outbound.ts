@@ -222,8 +222,9 @@ export class Outbound {
       const desired = this.#sendable(key, open)
       const advertised = this.#advertised.get(key)
       if (desired !== undefined) {
-        if (desired.group !== advertised?.group) add(announced, `${desired.prefix.family} ${desired.group}`, key)
-      } else if (advertised !== undefined) add(withdrawn, advertised.prefix.family, key)
+        if (desired.group !== advertised?.group)
+          announced.getOrInsert(`${desired.prefix.family} ${desired.group}`, []).push(key)
+      } else if (advertised !== undefined) withdrawn.getOrInsert(advertised.prefix.family, []).push(key)
     }
     this.#dirty = new Set()
     for (const [family, keys] of withdrawn) this.#planWithdrawal(family, keys, open)
@@ -297,12 +298,6 @@ export class Outbound {
 
 function hopsOf({ families, extendedNextHop }: Agreed, local: LocalAddresses): Open['hops'] {
   return new Map(families.map(family => [family, chooseNextHop(family, local, extendedNextHop)]))
-}
-
-function add<K>(map: Map<K, string[]>, key: K, value: string): void {
-  const list = map.get(key)
-  if (list === undefined) map.set(key, [value])
-  else list.push(value)
 }
 
 function familyObstacle(family: Family, { hops }: Open): string | undefined {
