@@ -62,7 +62,7 @@ test('capabilities that both sides offer are used', () => {
   assert.equal(agreed.keepaliveMs, 10_000)
   assert.deepEqual(agreed.families, ['ipv4', 'ipv6'])
   assert.deepEqual(agreed.wire, { asnBytes: 4, addPath: [], internal: false, enhancedRefresh: true })
-  assert.equal(agreed.extendedNextHop && agreed.extendedMessage && agreed.routeRefresh, true)
+  assert.equal(agreed.extendedNextHop && agreed.extendedMessage, true)
   assert.equal(agreed.gracefulRestart?.seconds, 120)
   assert.equal(agreed.longLived?.families[0]?.staleSeconds, 3600)
   assert.equal(agreed.notificationKeepsRoutes, true)
@@ -127,12 +127,6 @@ test('a peer without capabilities uses IPv4 and two-byte AS numbers', () => {
   const agreed = agree(ours, { ...offeredOpen(theirs), capabilities: [] })
   assert.deepEqual(agreed.families, ['ipv4'])
   assert.equal(agreed.wire.asnBytes, 2)
-  assert.equal(agreed.routeRefresh, false)
-})
-
-test('the older capability code for route refresh works too', () => {
-  const old: Capability = { kind: 'unknown', code: 128, value: new Uint8Array() }
-  assert.equal(agree(ours, { ...offeredOpen(theirs), capabilities: [old] }).routeRefresh, true)
 })
 
 test('the peer sees localASN, or AS_TRANS if it is above 65535', () => {

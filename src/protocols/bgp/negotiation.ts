@@ -64,7 +64,6 @@ export interface Agreed {
   readonly extendedNextHop: boolean
   /** Whether our messages can have up to 65535 bytes. */
   readonly extendedMessage: boolean
-  readonly routeRefresh: boolean
   /** Whether the peer may pass our routes to its customers only (RFC 9234 section 5). */
   readonly onlyToCustomer: boolean
   /** The peer's capability, if we offered it too. */
@@ -73,8 +72,6 @@ export interface Agreed {
   /** The peer keeps our routes after a NOTIFICATION. Only a hard reset removes them (RFC 8538 section 3). */
   readonly notificationKeepsRoutes: boolean
   readonly peerHostname?: string
-  /** All capabilities of the peer, to be shown to users. */
-  readonly peerCapabilities: readonly Capability[]
 }
 
 export function offeredOpen(settings: Settings): Open {
@@ -158,7 +155,6 @@ export function agree(settings: Settings, open: Open): Agreed {
     peerWire,
     extendedNextHop: settings.extendedNextHop && theirs.acceptsIPv6NextHops(),
     extendedMessage: settings.extendedMessage && theirs.has('extended message'),
-    routeRefresh: theirs.has('route refresh') || theirs.hasCode(OLD_ROUTE_REFRESH),
     onlyToCustomer: sendsOnlyToCustomer(role),
     gracefulRestart,
     longLived:
@@ -167,7 +163,6 @@ export function agree(settings: Settings, open: Open): Agreed {
         : gracefulRestart && theirs.one('long-lived graceful restart'),
     notificationKeepsRoutes: gracefulRestart?.notification ?? false,
     peerHostname: theirs.one('FQDN')?.host,
-    peerCapabilities: open.capabilities,
   }
 }
 
@@ -175,9 +170,6 @@ function peerWireOf(theirs: Offer, internal: boolean): Wire {
   const asnBytes = theirs.has('four-octet AS') ? 4 : 2
   return { asnBytes, addPath: [], internal, enhancedRefresh: theirs.has('enhanced route refresh') }
 }
-
-/** The code of route refresh before RFC 2918. */
-const OLD_ROUTE_REFRESH = 128
 
 export function acceptsAsn({ remoteAs, localAsn }: Pick<Settings, 'remoteAs' | 'localAsn'>, peerAsn: number): boolean {
   if (peerAsn === 0) return false
@@ -237,10 +229,6 @@ class Offer {
 
   has(kind: Capability['kind']): boolean {
     return this.one(kind) !== undefined
-  }
-
-  hasCode(code: number): boolean {
-    return this.all('unknown').some(one => one.code === code)
   }
 
   families(): Family[] {

@@ -69,9 +69,9 @@ function writeInt(to: Writer, value: number): void {
 }
 
 /** Reads one value. @throws PacketError */
-function readValue(from: Reader, depth = 0): Packed {
+function readValue(from: Reader): Packed {
   try {
-    return readAny(from, depth)
+    return readAny(from, 0)
   } catch (error) {
     if (error instanceof DecodeError) throw new PacketError('TRUNCATED', error.message)
     throw error

@@ -132,14 +132,12 @@ export class Prober {
     const member = members.get(node)
     const { probeTimeoutMs } = member ? timingOf(member) : config
     const ownSeqNo = this.#nextSeqNo()
-    let finished = false
     const finish = (): void => {
-      finished = true
       this.#pending.delete(ownSeqNo)
       nackTimer.cancel()
     }
     const nackTimer = this.#after(probeTimeoutMs * NACK_SHARE, () => {
-      if (request.nack && !finished) send(requester, [{ kind: 'nack', seqNo }])
+      if (request.nack) send(requester, [{ kind: 'nack', seqNo }])
     })
     const end = this.#after(probeTimeoutMs, finish)
     const ack = () => {

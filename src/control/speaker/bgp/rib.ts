@@ -44,10 +44,6 @@ export class Rib implements Routes {
     this.#services.delete(service)
   }
 
-  clear(): void {
-    for (const service of [...this.#services.keys()]) this.delete(service)
-  }
-
   routesOf(service: string): readonly ServiceRoute[] {
     return this.#services.get(service) ?? []
   }

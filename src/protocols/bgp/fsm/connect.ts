@@ -1,7 +1,7 @@
 import { dialMs, idleHoldMs, OPEN_HOLD_MS } from '../damping.ts'
 import { offeredOpen, type Settings } from '../negotiation.ts'
 import { arm, type CloseReason, type Step, send } from './effect.ts'
-import { countFailure, rest, stopSilently } from './ending.ts'
+import { countFailure, rest, stop } from './ending.ts'
 import type { Event } from './event.ts'
 import { begin } from './idle.ts'
 import type { Active, Connect, State } from './state.ts'
@@ -26,8 +26,8 @@ export function withoutConnection(state: Connect | Active, event: Event, setting
       return sendOpen(state, settings)
     case 'disconnected': // 18; with DelayOpenTimer not running
       return listenOrRest(state, settings, { ...event, kind: 'transport' })
-    case 'stop': // 2, 8
-      return stopSilently(state)
+    case 'stop': // 2, 8: without a connection, so without a NOTIFICATION
+      return stop(state)
     case 'liveness lost': // there is no connection yet
     case 'start': // "The start events (Events 1, 3-7) are ignored"
       return [state, []]

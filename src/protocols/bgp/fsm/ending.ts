@@ -37,13 +37,8 @@ function close(state: State, reason: CloseReason, last: readonly Message[]): Eff
 }
 
 /** Stops: there is no further attempt until the next start (RFC 4271 section 8.2.2, events 2 and 8). */
-function stop(state: State, notification: Notification | undefined): Step {
+export function stop(state: State, notification?: Notification): Step {
   return [STOPPED, close(state, { kind: 'stopped' }, notification === undefined ? [] : [notification])]
-}
-
-/** Events 2 and 8 without a connection, so without a NOTIFICATION. */
-export function stopSilently(state: State): Step {
-  return stop(state, undefined)
 }
 
 /** Handles the events that end the session in every state with a connection. Undefined for all other events. */
@@ -54,6 +49,8 @@ export function commonEnding(state: State, event: Event, settings: Settings): St
     // RFC 9384 section 2. It does not count as a failure: BFD reports when the next attempt makes sense.
     case 'liveness lost':
       return restAfter(state.failures, state, settings, event, event.why === undefined ? [cease('BFD down')] : [])
+    case 'disconnected': // 18; OpenSent goes to Active instead
+      return rest(state, settings, { ...event, kind: 'transport' })
     case 'collision lost': // RFC 4271 section 6.8
       return rest(state, settings, { kind: 'collision lost' }, cease('collision resolution'))
     case 'hold expired': // RFC 4271 section 6.5

@@ -1,7 +1,7 @@
 import { BgpError } from '../errors.ts'
 import type { Settings } from '../negotiation.ts'
 import type { Step } from './effect.ts'
-import { commonEnding, refuse, rest } from './ending.ts'
+import { commonEnding, refuse } from './ending.ts'
 import type { Event } from './event.ts'
 import { readjust, restartHold, sendKeepalive } from './open-confirm.ts'
 import type { Established } from './state.ts'
@@ -20,8 +20,6 @@ export function established(state: Established, event: Event, settings: Settings
       return [{ ...state, failures: 0 }, []]
     case 'reconfigured':
       return readjust(state, settings)
-    case 'disconnected': // 18
-      return rest(state, settings, { ...event, kind: 'transport' })
     case 'open': // 19, RFC 6608 section 3
       return refuse(state, settings, new BgpError('UNEXPECTED_MESSAGE_IN_ESTABLISHED', 'a second OPEN'))
     default: // ignores a start, and timers that this state does not have

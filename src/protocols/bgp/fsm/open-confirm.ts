@@ -2,7 +2,7 @@ import { keepaliveMs, STABLE_MS } from '../damping.ts'
 import { BgpError } from '../errors.ts'
 import type { Agreed, Settings } from '../negotiation.ts'
 import { arm, type Effect, type Step, send } from './effect.ts'
-import { commonEnding, refuse, rest } from './ending.ts'
+import { commonEnding, refuse } from './ending.ts'
 import type { Event } from './event.ts'
 import type { Established, OpenConfirm } from './state.ts'
 
@@ -19,8 +19,6 @@ export function openConfirm(state: OpenConfirm, event: Event, settings: Settings
       return [state, sendKeepalive(agreed)]
     case 'reconfigured':
       return readjust(state, settings)
-    case 'disconnected': // 18
-      return rest(state, settings, { ...event, kind: 'transport' })
     case 'open': // a second OPEN on the same connection
     case 'update':
     case 'route refresh': // 27: RFC 6608 section 3
