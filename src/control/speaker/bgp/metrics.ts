@@ -9,7 +9,7 @@ import {
   type Metrics,
   NATIVE_BGP_METRICS,
 } from '../../../ports/index.ts'
-import type { Direction, MessageCounts, Notification, SessionStatus } from '../../../protocols/bgp/index.ts'
+import { type Direction, type Notification, type SessionStatus, totalMessages } from '../../../protocols/bgp/index.ts'
 import { NotificationCounts } from './notification-counts.ts'
 import { peerLabel } from './settings.ts'
 
@@ -25,8 +25,8 @@ const counted = (): [metric: MetricDescription<'counter'>, count: (status: Count
   [BGP_METRICS.keepalivesSent, ({ sent }) => sent.keepalive],
   [BGP_METRICS.keepalivesReceived, ({ received }) => received.keepalive],
   [BGP_METRICS.routeRefreshSent, ({ sent }) => sent['route refresh']],
-  [BGP_METRICS.totalSent, ({ sent }) => total(sent)],
-  [BGP_METRICS.totalReceived, ({ received }) => total(received)],
+  [BGP_METRICS.totalSent, ({ sent }) => totalMessages(sent)],
+  [BGP_METRICS.totalReceived, ({ received }) => totalMessages(received)],
   [NATIVE_BGP_METRICS.malformedUpdates, ({ malformedUpdates }) => malformedUpdates],
 ]
 
@@ -139,8 +139,4 @@ export class SessionMetrics {
         { ...this.#labels, state },
       )
   }
-}
-
-function total(counts: MessageCounts): number {
-  return Object.values(counts).reduce((sum, count) => sum + count, 0)
 }

@@ -7,6 +7,7 @@ import {
   describeClose,
   type Notification,
   type SessionStatus,
+  totalMessages,
 } from '../../../protocols/bgp/index.ts'
 import type { SessionCause } from '../../../speaker-api/index.ts'
 import { isSame } from './changes.ts'
@@ -88,7 +89,7 @@ export class SessionReport {
   /** To be called from time to time: message counters change without an event. */
   lookAt(status: SessionStatus): void {
     this.#metrics.show(status)
-    this.#signatures.received(Object.values(status.received).reduce((sum, count) => sum + count, 0))
+    this.#signatures.received(totalMessages(status.received))
     if (this.#peer.passive && status.state === 'active') this.#logRejectedSignatures()
   }
 

@@ -11,16 +11,16 @@ import type {
 } from '../../../ports/index.ts'
 import { collisionWinner } from '../collision.ts'
 import type { CloseReason, State } from '../fsm/index.ts'
-import type { Notification, RouteRefresh, Update } from '../message/index.ts'
+import type { Notification } from '../message/index.ts'
 import type { Agreed, Settings } from '../negotiation.ts'
 import type { CeaseReason } from '../notification.ts'
 import {
-  type Direction,
   Machine,
   type MachineContext,
   type MachineListener,
   type MessageCounts,
   noMessages,
+  totalMessages,
 } from './machine.ts'
 import { type StopReason, stopNotification } from './stop-reason.ts'
 
@@ -39,16 +39,8 @@ export interface SessionPorts {
 }
 
 /** Called after the connections have changed. */
-export interface ConnectionsListener {
+export interface ConnectionsListener extends Omit<MachineListener, 'agreed' | 'established'> {
   established(agreed: Agreed, stream: Stream): void
-  /** An attempt, or an established session, has ended. */
-  closed(reason: CloseReason, established: boolean): void
-  update(update: Update): void
-  refresh(refresh: RouteRefresh): void
-  /** A NOTIFICATION was received or is sent, on either connection. */
-  notified(direction: Direction, notification: Notification): void
-  /** The connection can take more data. */
-  drained(): void
 }
 
 /** How often a second connection is tried after the password has changed. */
@@ -58,7 +50,7 @@ const REDIAL_MS = 2000
  * The connection with a peer, opened again until it is stopped. If both sides connect at once, there is a second one
  * for a while, until one of them becomes the session (RFC 4271 section 6.8).
  */
-export class Connections {
+export abstract class Connections {
   readonly #options: ConnectionOptions
   readonly #ports: SessionPorts
   readonly #listener: ConnectionsListener
@@ -81,16 +73,16 @@ export class Connections {
   }
 
   /** The connection that is the session. */
-  get main(): Machine {
+  protected get main(): Machine {
     return this.#main
   }
 
   /** Messages on all connections, including ended ones. */
-  get sent(): MessageCounts {
+  protected get sent(): MessageCounts {
     return sum(this.#past.sent, this.#main.sent)
   }
 
-  get received(): MessageCounts {
+  protected get received(): MessageCounts {
     return sum(this.#past.received, this.#main.received)
   }
 
@@ -106,13 +98,16 @@ export class Connections {
     this.#main.dispatch({ kind: 'stop', notification: stopNotification(stopReason, agreed) })
   }
 
-  /** Returns why the change cannot be applied to the connection. Undefined if it was applied. */
+  /**
+   * Applies changed keys, TTLs, and keepalive and connect times without a new session. If the session is down, the next
+   * attempt starts at once. Returns why the connection cannot take the change, if so.
+   */
   reconfigure(): string | undefined {
     const { target } = this.#options
     const problem = this.#second?.reconfigure(target) ?? this.#main.reconfigure(target)
     if (problem === undefined && this.#main.state.at === 'established' && target.md5Password !== this.#password) {
       this.#password = target.md5Password
-      this.#redialUntilHeard(total(this.#main.received))
+      this.#redialUntilHeard(totalMessages(this.#main.received))
     }
     return problem
   }
@@ -125,7 +120,7 @@ export class Connections {
   #redialUntilHeard(messagesBefore: number): void {
     this.#endRedial()
     this.#redial = this.#ports.clock.after(REDIAL_MS, () => {
-      const isHeard = total(this.#main.received) > messagesBefore
+      const isHeard = totalMessages(this.#main.received) > messagesBefore
       if (this.#second?.state.at === 'connect') this.#discard(this.#second)
       if (isHeard) return this.#endRedial()
       this.#redialUntilHeard(messagesBefore)
@@ -140,12 +135,13 @@ export class Connections {
     this.#redial = undefined
   }
 
-  /** With `why` the cause is not BFD but a lost link, so no NOTIFICATION can be sent. */
+  /** BFD has lost the peer. With `why` the cause is a lost link, so no NOTIFICATION can be sent. */
   livenessLost(why?: string): void {
     this.#discard(this.#second)
     this.#main.dispatch({ kind: 'liveness lost', ...(why !== undefined && { why }) })
   }
 
+  /** BFD reaches the peer again, or its link is back. The next attempt starts at once, despite earlier failures. */
   livenessFound(): void {
     this.#main.dispatch({ kind: 'liveness found' })
   }
@@ -184,11 +180,13 @@ export class Connections {
       settings: () => this.#settings(machine),
       dial: events => streams.connect(this.#options.target, events),
     }
-    const machine: Machine = new Machine(
-      context,
-      this.#listenerFor(() => machine),
-      state,
-    )
+    const listener: MachineListener = {
+      ...this.#listener,
+      agreed: agreed => this.#resolveCollision(machine, agreed),
+      established: agreed => this.#established(machine, agreed),
+      closed: (reason, established) => this.#closed(machine, reason, established),
+    }
+    const machine: Machine = new Machine(context, listener, state)
     return machine
   }
 
@@ -200,19 +198,6 @@ export class Connections {
     const { gracefulRestart } = settings
     if (gracefulRestart === undefined || gracefulRestart.restarting === this.#restarting) return settings
     return { ...settings, gracefulRestart: { ...gracefulRestart, restarting: this.#restarting } }
-  }
-
-  #listenerFor(machine: () => Machine): MachineListener {
-    const { update, refresh, notified, drained } = this.#listener
-    return {
-      agreed: agreed => this.#resolveCollision(machine(), agreed),
-      established: agreed => this.#established(machine(), agreed),
-      closed: (reason, established) => this.#closed(machine(), reason, established),
-      update,
-      refresh,
-      notified,
-      drained,
-    }
   }
 
   /** The peer's identifier is known, so one of two connections can be closed (RFC 4271 section 6.8). */
@@ -269,10 +254,6 @@ export class Connections {
     this.#past.sent = sum(this.#past.sent, machine.sent)
     this.#past.received = sum(this.#past.received, machine.received)
   }
-}
-
-function total(counts: MessageCounts): number {
-  return Object.values(counts).reduce((a, b) => a + b)
 }
 
 function sum(a: MessageCounts, b: MessageCounts): MessageCounts {

@@ -39,6 +39,7 @@ export interface MachineListener {
   /** The peer's OPEN was accepted, so its identifier is known. */
   agreed(agreed: Agreed): void
   established(agreed: Agreed): void
+  /** An attempt, or an established session, has ended. */
   closed(reason: CloseReason, established: boolean): void
   update(update: Update): void
   refresh(refresh: RouteRefresh): void
@@ -307,4 +308,8 @@ export class Machine {
 
 export function noMessages(): MessageCounts {
   return { open: 0, update: 0, notification: 0, keepalive: 0, 'route refresh': 0 }
+}
+
+export function totalMessages(counts: MessageCounts): number {
+  return Object.values(counts).reduce((sum, count) => sum + count)
 }

@@ -1,14 +1,12 @@
 import type { Prefix } from '../../../core/ip/index.ts'
-import type { Stream, StreamEndpoint, StreamEvents } from '../../../ports/index.ts'
+import type { Stream, StreamEndpoint } from '../../../ports/index.ts'
 import type { UpdateFault } from '../attribute/index.ts'
 import type { CloseReason, State } from '../fsm/index.ts'
 import { type Notification, prefixCount, type Update } from '../message/index.ts'
 import type { Agreed } from '../negotiation.ts'
-import type { CeaseReason } from '../notification.ts'
 import { type LocalAddresses, Outbound, type Route } from '../outbound/index.ts'
 import { type ConnectionOptions, Connections, type SessionPorts } from './connections.ts'
 import type { Direction, MessageCounts } from './machine.ts'
-import type { StopReason } from './stop-reason.ts'
 
 export interface SessionOptions extends ConnectionOptions {
   /** The default LOCAL_PREF for internal peers. */
@@ -52,15 +50,14 @@ export interface SessionStatus {
 }
 
 /**
- * A session with one peer, established again until it is stopped: its connections, and the routes to advertise. Nothing
- * blocks. What cannot be sent yet is kept as a difference between routes, not as messages.
+ * A session with one peer, established again until it is stopped: it adds the routes to advertise to its connections.
+ * Nothing blocks. What cannot be sent yet is kept as a difference between routes, not as messages.
  */
-export class Session {
+export class Session extends Connections {
   readonly #options: SessionOptions
   readonly #ports: SessionPorts
   readonly #listener: SessionListener
   readonly #outbound: Outbound
-  readonly #connections: Connections
   #flushing = false
   #establishedAtMs: number | undefined
   #establishedCount = 0
@@ -69,12 +66,7 @@ export class Session {
   #malformedUpdates = 0
 
   constructor(options: SessionOptions, ports: SessionPorts, listener: SessionListener = {}) {
-    this.#options = options
-    this.#ports = ports
-    this.#listener = listener
-    const { settings, defaultLocalPref } = options
-    this.#outbound = new Outbound({ localAsn: settings.localAsn, defaultLocalPref })
-    this.#connections = new Connections(options, ports, {
+    super(options, ports, {
       established: (agreed, stream) => this.#established(agreed, stream),
       closed: (reason, established) => this.#closed(reason, established),
       update: update => this.#count(update),
@@ -85,48 +77,11 @@ export class Session {
       notified: (direction, notification) => this.#listener.notified?.(direction, notification),
       drained: () => this.flush(),
     })
-  }
-
-  start(): void {
-    this.#connections.start()
-  }
-
-  /** Stops until the next start. */
-  stop(stopReason: StopReason): void {
-    this.#connections.stop(stopReason)
-  }
-
-  /**
-   * Applies changed keys, TTLs, and keepalive and connect times without a new session. If the session is down, the next
-   * attempt starts at once. Returns why the connection cannot take the change, if so.
-   */
-  reconfigure(): string | undefined {
-    return this.#connections.reconfigure()
-  }
-
-  /** BFD has lost the peer. With `why` the cause is a lost link, so no NOTIFICATION can be sent. */
-  livenessLost(why?: string): void {
-    this.#connections.livenessLost(why)
-  }
-
-  /** BFD reaches the peer again, or its link is back. The next attempt starts at once, despite earlier failures. */
-  livenessFound(): void {
-    this.#connections.livenessFound()
-  }
-
-  /** The Cease reason to refuse a connection of the peer now. Undefined if one is accepted. */
-  get refusal(): CeaseReason | undefined {
-    return this.#connections.refusal
-  }
-
-  /** Takes a connection that the peer opened. Undefined if it is refused; the caller then notifies the peer. */
-  accept(stream: Stream): StreamEvents | undefined {
-    return this.#connections.accept(stream)
-  }
-
-  /** Counts the NOTIFICATION that a refused connection was answered with. */
-  turnedAway(notification: Notification): void {
-    this.#connections.turnedAway(notification)
+    this.#options = options
+    this.#ports = ports
+    this.#listener = listener
+    const { settings, defaultLocalPref } = options
+    this.#outbound = new Outbound({ localAsn: settings.localAsn, defaultLocalPref })
   }
 
   announce(routes: Iterable<Route>): void {
@@ -141,7 +96,7 @@ export class Session {
 
   /** To be called when this node's addresses may have changed. Sends routes again if their next hop did. */
   relocate(): void {
-    const { state, stream } = this.#connections.main
+    const { state, stream } = this.main
     if (state.at !== 'established' || stream?.local === undefined) return
     if (this.#outbound.relocate(this.#options.localAddresses(stream.local))) this.#flushSoon()
   }
@@ -160,7 +115,7 @@ export class Session {
 
   /** Sends pending changes now and not at the end of this event loop turn. Needed before a stop. */
   flush(): void {
-    const { main } = this.#connections
+    const { main } = this
     let sent = false
     while (main.state.at === 'established' && !main.blocked) {
       const message = this.#outbound.next()
@@ -191,7 +146,7 @@ export class Session {
   }
 
   get status(): SessionStatus {
-    const { main, sent, received } = this.#connections
+    const { main, sent, received } = this
     const { state, stream } = main
     return {
       state: state.at,
@@ -239,7 +194,7 @@ export class Session {
 
   /** Changes of one event loop turn are sent together. */
   #flushSoon(): void {
-    if (this.#flushing || this.#connections.main.state.at !== 'established') return
+    if (this.#flushing || this.main.state.at !== 'established') return
     this.#flushing = true
     this.#ports.clock.after(0, () => {
       this.#flushing = false
