@@ -28,7 +28,7 @@ export class SimulatedMembers {
     const keyring = keyringOf([secret], LAN)!
     const keys = isUpstream ? keyring.keys.toReversed() : keyring.keys
     this.#real = real
-    this.#envelope = { label: '', compression: false, keyring: { ...keyring, keys }, random }
+    this.#envelope = { compression: false, keyring: { ...keyring, keys }, random }
   }
 
   async listen(): Promise<void> {

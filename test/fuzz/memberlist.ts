@@ -52,7 +52,7 @@ export const memberlist: Target<{ read: number; refused: number; members: number
     return {
       receive(bytes, how) {
         const keyring = how & HAS_KEY ? KEYRING : undefined
-        const expected: EnvelopeOptions = { label: '', compression: false, keyring, random }
+        const expected: EnvelopeOptions = { compression: false, keyring, random }
         const sent = { ...expected, keyring: how & ENCRYPTS ? keyring : undefined }
         const packet = wrapPacket([bytes], (how & ADDS_CHECKSUM) !== 0, sent)
         countRefusals(counts, PacketError, () => unwrapPacket(packet, expected).forEach(decodeMessage))
@@ -85,7 +85,7 @@ function connection(): Stream {
 
 /** Some messages for UDP, or a node's whole state for TCP. Neither has a checksum or encryption yet. */
 function goodPacket(random: FakeRandom): Uint8Array {
-  const envelope = { label: '', compression: below(3, random) === 0, keyring: undefined, random }
+  const envelope = { compression: below(3, random) === 0, keyring: undefined, random }
   if (below(3, random) === 0) return wrapStream(encodeMessage(someState(random)), envelope)
   const messages = Array.from({ length: 1 + below(4, random) }, () => encodeMessage(someMessage(random)))
   return wrapPacket(messages, false, envelope)

@@ -91,7 +91,7 @@ function invent(count: number): void {
   for (let index = 0; index < count; index++) {
     const where = { addr: Uint8Array.of(10, 88, index >> 8, index & 255), port: 7946, vsn }
     const alive = encodeMessage({ kind: 'alive', incarnation: 1, node: `invented-${index}`, ...where })
-    const envelope = { label: '', compression: false, keyring, random }
+    const envelope = { compression: false, keyring, random }
     socket.send(wrapPacket([alive], false, envelope), settings.address, port)
   }
 }

@@ -57,7 +57,6 @@ export interface MemberlistOptions {
   readonly canRelay?: (helper: string, target: string) => boolean
   /** Whether the first node reports that the heartbeats of the second do not arrive. */
   readonly misses?: (name: string, other: string) => boolean
-  readonly label?: string
   /** [DMin, DMax, DCur]: the versions of the application's own protocol. */
   readonly delegateVersions?: readonly [number, number, number]
   readonly event?: (event: MemberEvent) => void
@@ -291,8 +290,8 @@ export class Memberlist {
   }
 
   get #envelope(): EnvelopeOptions {
-    const { label = '', config, random } = this.#options
-    return { label, compression: config.enableCompression, keyring: this.#keyring, random }
+    const { config, random } = this.#options
+    return { compression: config.enableCompression, keyring: this.#keyring, random }
   }
 
   #announce(): void {

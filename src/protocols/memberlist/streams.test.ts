@@ -13,7 +13,7 @@ const OWN = parseAddress('10.0.0.1')!
 const PEER = parseAddress('10.0.0.2')!
 /** Accepts plain messages, and waits for the end of encrypted ones. */
 const keyring = { keys: [], verifyIncoming: false, sealOutgoing: false }
-const ENVELOPE: EnvelopeOptions = { label: '', compression: false, keyring, random: new FakeRandom(1) }
+const ENVELOPE: EnvelopeOptions = { compression: false, keyring, random: new FakeRandom(1) }
 const state = (join: boolean): PushPull => ({ kind: 'pushPull', join, nodes: [] })
 const bytesOf = (message: Message) => wrapStream(encodeMessage(message), ENVELOPE)
 

@@ -114,7 +114,6 @@ const COMPRESSED_STATE = bytesOf(
 )
 
 const options = (change: Partial<EnvelopeOptions> = {}): EnvelopeOptions => ({
-  label: '',
   compression: false,
   keyring: undefined,
   random: { next: () => 0, bytes: () => hex`000102030405060708090a0b` },
@@ -162,13 +161,14 @@ test('compound messages and checksums', () => {
   assert.throws(() => unwrapPacket(spoilt, options()), { code: 'BAD_CHECKSUM' })
 })
 
-test('the configured label is removed, and any other is refused', () => {
+test('a packet or stream with a label is refused, once the label is complete', () => {
   const labelled = bytesOf(`f4 03 616263 ${ACK}`)
-  assert.deepEqual(wrapPacket([bytesOf(ACK)], false, options({ label: 'abc' })), labelled)
-  assert.deepEqual(unwrapPacket(labelled, options({ label: 'abc' })), [bytesOf(ACK)])
-  for (const label of ['', 'abd', 'abcd'])
-    assert.throws(() => unwrapPacket(labelled, options({ label })), { code: 'WRONG_LABEL' })
-  assert.throws(() => unwrapPacket(bytesOf(ACK), options({ label: 'abc' })), { code: 'WRONG_LABEL' })
+  assert.throws(() => unwrapPacket(labelled, options()), { code: 'WRONG_LABEL' })
+  assert.throws(() => unwrapStream(labelled, options()), { code: 'WRONG_LABEL' })
+  for (let cut = 0; cut < 5; cut++) {
+    assert.throws(() => unwrapPacket(labelled.subarray(0, cut), options()), { code: 'TRUNCATED' })
+    assert.equal(unwrapStream(labelled.subarray(0, cut), options()), undefined)
+  }
 })
 
 test('packets are compressed if that makes them smaller, messages over TCP always', () => {
@@ -185,7 +185,7 @@ test('packets are compressed if that makes them smaller, messages over TCP alway
   assert.deepEqual(unwrapStream(larger, options()), bytesOf(PING))
 })
 
-test('encrypted packets, version 1 and 0, with a label', () => {
+test('encrypted packets, version 1 and 0', () => {
   const sealed = bytesOf(
     '01000102030405060708090a0b9e09402411a6c3951de8c807fe8d71bf04d269bb6610672a7dfa4bded147832e626c',
   )
@@ -193,15 +193,10 @@ test('encrypted packets, version 1 and 0, with a label', () => {
     '00000102030405060708090a0b9e09402411a6c3951de8c807fe8d71bf04d21c7b7ca67c11a266815c884556062cb517' +
       '77652afcf1d4513e26c545c70d',
   )
-  const labelled = bytesOf(
-    'f4036c616201000102030405060708090a0b9e09402411a6c3951de8c807fe8d71bf04d2209c725652ae7c051ae8479f335dea16',
-  )
   const keyed = options({ keyring: ring(KEY) })
   assert.deepEqual(wrapPacket([bytesOf(ACK)], false, keyed), sealed)
   assert.deepEqual(unwrapPacket(sealed, keyed), [bytesOf(ACK)])
   assert.deepEqual(unwrapPacket(old, keyed), [bytesOf(ACK)])
-  assert.deepEqual(wrapPacket([bytesOf(ACK)], false, { ...keyed, label: 'lab' }), labelled)
-  assert.deepEqual(unwrapPacket(labelled, { ...keyed, label: 'lab' }), [bytesOf(ACK)])
   for (let at = 0; at < sealed.length; at++) {
     const spoilt = sealed.slice()
     spoilt[at]! ^= 4

@@ -5,11 +5,10 @@ import { FakeRandom } from '../../../testing/system/fake-random.ts'
 import { packCompound } from './compound.ts'
 import { pack } from './compression.ts'
 import { SEAL_OVERHEAD, seal, unseal } from './keys.ts'
-import { addLabel, labelHeaderLength } from './label.ts'
 import { type EnvelopeOptions, packetBudget, unwrapPacket, wrapPacket } from './packet.ts'
 
 const random = new FakeRandom(1)
-const OPTIONS: EnvelopeOptions = { label: '', compression: false, keyring: undefined, random }
+const OPTIONS: EnvelopeOptions = { compression: false, keyring: undefined, random }
 const ring = { keys: [aesGcm(new Uint8Array(32).fill(7))], verifyIncoming: true, sealOutgoing: true }
 const PING = Uint8Array.from([0, 1, 2, 3])
 const nothing = new Uint8Array()
@@ -37,7 +36,7 @@ test('all parts together may decompress to at most 1 MiB', () => {
 })
 
 test('messages that use up the budget make a packet of exactly the allowed size', () => {
-  for (const options of [OPTIONS, { ...OPTIONS, label: 'x' }, { ...OPTIONS, label: 'ten', keyring: ring }]) {
+  for (const options of [OPTIONS, { ...OPTIONS, keyring: ring }]) {
     const budget = packetBudget(1400, options)
     const parts = [new Uint8Array(600), new Uint8Array(budget - 604)] // each has two bytes of overhead
     assert.equal(wrapPacket(parts, false, options).length, 1400)
@@ -62,18 +61,6 @@ test('a wrong checksum is refused, and a packet too short for a checksum is read
   }
   assert.deepEqual(unwrapPacket(Uint8Array.of(12, 0, 0, 0), OPTIONS), [Uint8Array.of(12, 0, 0, 0)])
   assert.throws(() => unwrapPacket(Uint8Array.of(12, 1, 1, 1, 1), OPTIONS), { code: 'BAD_CHECKSUM' })
-})
-
-test('a packet with another label, a missing one or an unexpected one is refused', () => {
-  const bytes = addLabel('ab', PING)
-  assert.deepEqual(
-    [0, 1, 2, 3, 4, 8].map(length => labelHeaderLength(bytes.subarray(0, length))),
-    [undefined, undefined, undefined, undefined, 4, 4],
-  )
-  assert.deepEqual(unwrapPacket(bytes, { ...OPTIONS, label: 'ab' }), [PING])
-  for (const label of ['', 'a', 'ac', 'abc'])
-    assert.throws(() => unwrapPacket(bytes, { ...OPTIONS, label }), { code: 'WRONG_LABEL' })
-  assert.throws(() => unwrapPacket(PING, { ...OPTIONS, label: 'ab' }), { code: 'WRONG_LABEL' })
 })
 
 test('encryption adds 29 bytes, shorter input is refused as cut off, and so is an unknown version', () => {

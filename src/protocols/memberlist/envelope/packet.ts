@@ -1,4 +1,3 @@
-import { encodeUtf8 } from '../../../core/text/utf8.ts'
 import type { Aead, Random } from '../../../ports/index.ts'
 import { crc32 } from '../../bytes/index.ts'
 import { PacketError } from '../errors.ts'
@@ -6,10 +5,9 @@ import { TYPE } from '../message/kind.ts'
 import { COMPOUND_OVERHEAD, packCompound, unpackCompound } from './compound.ts'
 import { pack, unpack } from './compression.ts'
 import { type Keyring, SEAL_OVERHEAD, seal, unseal } from './keys.ts'
-import { addLabel, labelLength, stripLabel } from './label.ts'
+import { refuseLabel } from './label.ts'
 
 export interface EnvelopeOptions {
-  readonly label: string
   readonly compression: boolean
   readonly keyring: Keyring | undefined
   readonly random: Random
@@ -22,37 +20,38 @@ export interface EnvelopeOptions {
 /** Most bytes of a UDP packet after decompression, all parts together. */
 const MAX_UNPACKED = 1024 * 1024
 const MAX_DEPTH = 4
+/** Unlike a stream, a packet has no header for the encryption to authenticate. */
+const NO_HEADER = new Uint8Array()
 
 /** Puts the messages into one packet. Only receivers of protocol version 5 and later understand `checksum`. */
 export function wrapPacket(messages: readonly Uint8Array[], checksum: boolean, options: EnvelopeOptions): Uint8Array {
-  const { label, compression, keyring, random, key } = options
+  const { compression, keyring, random, key } = options
   let bytes = messages.length === 1 ? messages[0]! : packCompound(messages)
   if (compression) {
     const smaller = pack(bytes)
     if (smaller.length < bytes.length) bytes = smaller
   }
   if (checksum) bytes = addChecksum(bytes)
-  if (keyring?.sealOutgoing) bytes = seal(keyring, random, bytes, encodeUtf8(label), key)
-  return addLabel(label, bytes)
+  return keyring?.sealOutgoing ? seal(keyring, random, bytes, NO_HEADER, key) : bytes
 }
 
 /** Bytes for messages in a packet of `size` bytes, without the overhead of the layers. */
-export function packetBudget(size: number, { label, keyring }: EnvelopeOptions): number {
-  return size - COMPOUND_OVERHEAD - labelLength(label) - (keyring ? SEAL_OVERHEAD : 0)
+export function packetBudget(size: number, { keyring }: EnvelopeOptions): number {
+  return size - COMPOUND_OVERHEAD - (keyring ? SEAL_OVERHEAD : 0)
 }
 
 /** Returns the encoded messages of a packet. @throws PacketError */
 export function unwrapPacket(bytes: Uint8Array, options: EnvelopeOptions): Uint8Array[] {
-  const labelled = stripLabel(options.label, bytes)
-  const plain = openPacket(labelled, options)
+  refuseLabel(bytes)
+  const plain = openPacket(bytes, options)
   const budget = { left: MAX_UNPACKED }
   return messagesIn(checkChecksum(plain), budget, 0)
 }
 
-function openPacket(bytes: Uint8Array, { keyring, label, decrypted }: EnvelopeOptions): Uint8Array {
+function openPacket(bytes: Uint8Array, { keyring, decrypted }: EnvelopeOptions): Uint8Array {
   if (keyring === undefined) return bytes
   try {
-    return unseal(keyring, bytes, encodeUtf8(label), decrypted)
+    return unseal(keyring, bytes, NO_HEADER, decrypted)
   } catch (error) {
     if (keyring.verifyIncoming) throw error
     return bytes // a peer that does not encrypt yet

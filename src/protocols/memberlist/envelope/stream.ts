@@ -1,9 +1,8 @@
-import { encodeUtf8 } from '../../../core/text/utf8.ts'
 import { PacketError } from '../errors.ts'
 import { TYPE } from '../message/kind.ts'
 import { pack, unpack } from './compression.ts'
 import { seal, unseal } from './keys.ts'
-import { addLabel, labelHeaderLength, stripLabel } from './label.ts'
+import { isLabelCutOff, refuseLabel } from './label.ts'
 import type { EnvelopeOptions } from './packet.ts'
 
 /** Most bytes of one message over TCP, before and after decompression. */
@@ -12,12 +11,12 @@ const FRAME_HEADER = 5
 
 /** Encodes a message for TCP. */
 export function wrapStream(message: Uint8Array, options: EnvelopeOptions): Uint8Array {
-  const { label, compression, keyring, random, key } = options
+  const { compression, keyring, random, key } = options
   const bytes = compression ? pack(message) : message
-  if (!keyring?.sealOutgoing) return addLabel(label, bytes)
+  if (!keyring?.sealOutgoing) return bytes
   const header = frameHeader(29 + bytes.length)
-  const sealed = seal(keyring, random, bytes, concat(header, encodeUtf8(label)), key)
-  return addLabel(label, concat(header, sealed))
+  const sealed = seal(keyring, random, bytes, header, key)
+  return concat(header, sealed)
 }
 
 /**
@@ -28,14 +27,13 @@ export function wrapStream(message: Uint8Array, options: EnvelopeOptions): Uint8
 export function unwrapStream(bytes: Uint8Array, options: EnvelopeOptions): Uint8Array | undefined {
   if (bytes.length > MAX_STREAM_BYTES + FRAME_HEADER)
     throw new PacketError('TOO_LARGE', `more than ${MAX_STREAM_BYTES} bytes`)
-  if (labelHeaderLength(bytes) === undefined) return undefined
-  const content = stripLabel(options.label, bytes)
-  if (content.length === 0) return undefined
-  const plain = openStream(content, options)
+  if (isLabelCutOff(bytes)) return undefined
+  refuseLabel(bytes)
+  const plain = openStream(bytes, options)
   return plain?.[0] === TYPE.compressed ? unpack(plain.subarray(1), MAX_STREAM_BYTES) : plain
 }
 
-function openStream(content: Uint8Array, { label, keyring, decrypted }: EnvelopeOptions): Uint8Array | undefined {
+function openStream(content: Uint8Array, { keyring, decrypted }: EnvelopeOptions): Uint8Array | undefined {
   if (content[0] !== TYPE.encrypted) {
     if (keyring?.verifyIncoming)
       throw new PacketError('NOT_ENCRYPTED', 'encryption is configured but remote state is not encrypted')
@@ -48,12 +46,7 @@ function openStream(content: Uint8Array, { label, keyring, decrypted }: Envelope
   if (length > MAX_STREAM_BYTES) throw new PacketError('TOO_LARGE', `a frame of ${length} bytes`)
   if (content.length < FRAME_HEADER + length) return undefined
   const header = content.subarray(0, FRAME_HEADER)
-  return unseal(
-    keyring,
-    content.subarray(FRAME_HEADER, FRAME_HEADER + length),
-    concat(header, encodeUtf8(label)),
-    decrypted,
-  )
+  return unseal(keyring, content.subarray(FRAME_HEADER, FRAME_HEADER + length), header, decrypted)
 }
 
 function frameHeader(length: number): Uint8Array {
