@@ -73,6 +73,8 @@ const PRINTABLE = /^[!-~]{1,253}$/
 
 /** One node of a memberlist cluster. The caller owns its socket and clock. */
 export class Memberlist {
+  /** A change applies from the next packet on. */
+  keyring: Keyring | undefined
   readonly #options: MemberlistOptions
   readonly #members: Members
   readonly #prober: Prober
@@ -81,23 +83,18 @@ export class Memberlist {
   readonly #gossip: Gossip
   readonly #broadcasts = new Broadcasts()
   readonly #isFast: (meta: Uint8Array) => boolean
-  #keyring: Keyring | undefined
   #meta: Uint8Array
   #stopped = false
 
   constructor(options: MemberlistOptions, keyring?: Keyring) {
     this.#options = options
-    this.#keyring = keyring
+    this.keyring = keyring
     this.#meta = options.meta ?? new Uint8Array()
     this.#isFast = options.isFast ?? (() => false)
-    const { name, port, config, clock, random, log, socket, hasHeartbeat = () => false } = options
+    const { name, config, hasHeartbeat = () => false } = options
     const timingOf = (member: Member) => this.#timingOf(member)
     this.#members = new Members({
-      name,
-      port,
-      config,
-      clock,
-      log,
+      ...options,
       timingOf,
       hasHeartbeat,
       acceptsName: options.acceptsName ?? (text => PRINTABLE.test(text)),
@@ -106,58 +103,42 @@ export class Memberlist {
         this.#gossip.updatesQueued()
         if (subject !== name) this.#passOn(message)
       },
-      ...(options.changed && { changed: options.changed }),
       event: (kind, { name: node, address }) => options.event?.({ kind, node, address: formatAddress(address) }),
     })
     const keys = new PeerKeys({
-      keyring: () => this.#keyring,
+      keyring: () => this.keyring,
       members: this.#members,
       acceptsFirstKey: options.acceptsFirstKey ?? (() => false),
     })
     this.#packets = new Packets({
+      ...options,
       keys,
-      socket,
-      clock,
-      log,
-      config,
       broadcasts: this.#broadcasts,
       size: () => this.#members.size,
       envelope: () => this.#envelope,
       handle: (message, from, fromPort) => this.#handle(message, from, fromPort),
-      ...(options.refused && { refused: options.refused }),
     })
     this.#prober = new Prober({
-      clock,
-      random,
-      log,
-      config,
+      ...options,
       timingOf,
       hasHeartbeat,
-      canRelay: options.canRelay,
       members: this.#members,
       source: this.#source,
       send: (to, messages) => this.#packets.send(to, messages),
       pingStream: ({ address, port: to }, ping, within, done) => this.#streams.ping(address, to, ping, within, done),
     })
     this.#streams = new Streams({
+      ...options,
       keys,
-      clock,
-      log,
-      connect: options.connect,
       source: options.address,
       timeoutMs: config.tcpTimeoutMs,
       envelope: () => this.#envelope,
       state: join => ({ kind: 'pushPull', join, nodes: this.#members.state() }),
       merge: remote => this.#merge(remote),
       isForMe: ({ node }) => node === '' || node === name,
-      ...(options.refused && { refused: options.refused }),
     })
     this.#gossip = new Gossip({
-      name,
-      clock,
-      random,
-      log,
-      config,
+      ...options,
       members: this.#members,
       hasUpdates: () => this.#broadcasts.size > 0,
       sendUpdates: to => this.#packets.sendUpdates(to),
@@ -252,11 +233,6 @@ export class Memberlist {
     this.#prober.heartbeatsChanged()
   }
 
-  /** Applies from the next packet on. */
-  set keyring(keyring: Keyring | undefined) {
-    this.#keyring = keyring
-  }
-
   /** Broadcasts the new meta. */
   set meta(meta: Uint8Array) {
     if (sameBytes(meta, this.#meta)) return
@@ -291,7 +267,7 @@ export class Memberlist {
 
   get #envelope(): EnvelopeOptions {
     const { config, random } = this.#options
-    return { compression: config.enableCompression, keyring: this.#keyring, random }
+    return { compression: config.enableCompression, keyring: this.keyring, random }
   }
 
   #announce(): void {

@@ -1,3 +1,4 @@
+import { isFields } from '../../../core/collections/fields.ts'
 import { parseDuration } from '../../../core/config/index.ts'
 import { LAN, type MemberlistConfig } from '../../../protocols/memberlist/index.ts'
 
@@ -20,13 +21,13 @@ type Setting =
 const duration = (field: keyof MemberlistConfig | undefined, minMs: number): Setting => ({
   kind: 'duration',
   minMs,
-  ...(field && { field }),
+  field,
 })
 const number = (field: keyof MemberlistConfig | undefined, min: number, max: number): Setting => ({
   kind: 'number',
   min,
   max,
-  ...(field && { field }),
+  field,
 })
 const boolean = (field: keyof MemberlistConfig): Setting => ({ kind: 'boolean', field })
 
@@ -83,7 +84,7 @@ export function parseMemberlistFile(text: string): MemberlistConfig {
 function readObject(text: string): Record<string, unknown> {
   try {
     const value: unknown = JSON.parse(text)
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Record<string, unknown>
+    if (isFields(value)) return value
   } catch (error) {
     throw new MemberlistFileError([`memberlist config file is not JSON: ${(error as Error).message}`])
   }

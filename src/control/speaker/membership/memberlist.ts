@@ -11,7 +11,6 @@ import {
   type Metrics,
   type Random,
   SPEAKER_METRICS,
-  type SpeakerStatus,
   STARTING,
   type StreamPort,
   type Task,
@@ -53,21 +52,13 @@ export interface MemberlistMembershipOptions {
 }
 
 /** A node that is alive or suspect according to memberlist. */
-export interface ListedMember extends SpeakerStatus {
+export interface ListedMember extends Omit<GossipedStatus, 'macs'> {
   readonly address: string
   readonly suspect: boolean
   /** Its speaker uses the fast timing. */
   readonly fast?: boolean
   /** Its speaker sends heartbeats. */
   readonly heartbeats: boolean
-  /** It has been stable for the whole hold-down period. */
-  readonly stable: boolean
-  /** It has lost the API server. */
-  readonly isolated?: boolean
-  /** Its link has just returned. */
-  readonly returning?: boolean
-  /** Changes when it asks all speakers to announce again. */
-  readonly announceRequest?: string
 }
 
 const LEAVE_MS = 1000
@@ -78,12 +69,13 @@ const NODE_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/
 export class MemberlistMembership implements Task {
   readonly name = 'memberlist'
   readonly refused: RefusedPackets
+  /** What heartbeats say about a node. */
+  evidenceOf: (node: string) => DirectEvidence | undefined = () => undefined
   readonly #options: MemberlistMembershipOptions
   readonly #listeners = new Listeners<MemberEvent>()
   readonly #firstJoin = Promise.withResolvers<void>()
   #joined = false
   #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
-  #evidenceOf: (node: string) => DirectEvidence | undefined = () => undefined
   #watcher = () => {}
   #list: Memberlist | undefined
   #close: () => Promise<unknown> = async () => {}
@@ -127,9 +119,9 @@ export class MemberlistMembership implements Task {
       // Upstream's speakers have no meta, and only one key.
       acceptsFirstKey: (meta: Uint8Array) => meta.length > 0,
       acceptsName: (text: string) => NODE_NAME.test(text),
-      hasHeartbeat: (name: string) => hasHeartbeat(this.#evidenceOf(name)),
-      canRelay: (helper: string, target: string) => canRelay(helper, target, this.#evidenceOf),
-      misses: (name: string, other: string) => misses(name, other, this.#evidenceOf),
+      hasHeartbeat: (name: string) => hasHeartbeat(this.evidenceOf(name)),
+      canRelay: (helper: string, target: string) => canRelay(helper, target, this.evidenceOf),
+      misses: (name: string, other: string) => misses(name, other, this.evidenceOf),
     }
     const list = new Memberlist({ ...identity, ...hooks, ...rules, meta: this.#meta }, keyring)
     this.#list = list
@@ -250,11 +242,6 @@ export class MemberlistMembership implements Task {
   /** Nodes by the MACs that their speakers answer with. A lost speaker is still known for a while. */
   speakers(): ReadonlyMap<Mac, string> {
     return this.#readRecords().speakers
-  }
-
-  /** What heartbeats say about a node. */
-  set evidenceOf(evidenceOf: (node: string) => DirectEvidence | undefined) {
-    this.#evidenceOf = evidenceOf
   }
 
   /** Call it when `evidenceOf` may return something else. */

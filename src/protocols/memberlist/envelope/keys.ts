@@ -1,4 +1,5 @@
 import type { Aead, Random } from '../../../ports/index.ts'
+import { Writer } from '../../bytes/index.ts'
 import { PacketError } from '../errors.ts'
 
 /**
@@ -29,11 +30,7 @@ export function seal(
 ): Uint8Array {
   const nonce = random.bytes(NONCE)
   const sealed = key.seal(nonce, plaintext, additional)
-  const out = new Uint8Array(1 + NONCE + sealed.length)
-  out[0] = VERSION
-  out.set(nonce, 1)
-  out.set(sealed, 1 + NONCE)
-  return out
+  return new Writer(SEAL_OVERHEAD + plaintext.length).u8(VERSION).put(nonce).put(sealed).finish()
 }
 
 /** @throws PacketError BAD_KEY if no key decrypts it */

@@ -1,5 +1,5 @@
 import type { Aead, Random } from '../../../ports/index.ts'
-import { crc32 } from '../../bytes/index.ts'
+import { crc32, Writer } from '../../bytes/index.ts'
 import { PacketError } from '../errors.ts'
 import { TYPE } from '../message/kind.ts'
 import { COMPOUND_OVERHEAD, packCompound, unpackCompound } from './compound.ts'
@@ -59,11 +59,7 @@ function openPacket(bytes: Uint8Array, { keyring, decrypted }: EnvelopeOptions):
 }
 
 function addChecksum(bytes: Uint8Array): Uint8Array {
-  const out = new Uint8Array(5 + bytes.length)
-  out[0] = TYPE.checksummed
-  new DataView(out.buffer).setUint32(1, crc32(bytes))
-  out.set(bytes, 5)
-  return out
+  return new Writer(5 + bytes.length).u8(TYPE.checksummed).u32(crc32(bytes)).put(bytes).finish()
 }
 
 function checkChecksum(bytes: Uint8Array): Uint8Array {

@@ -1,7 +1,8 @@
+import { Writer } from '../../bytes/index.ts'
 import { PacketError } from '../errors.ts'
 import { TYPE } from '../message/kind.ts'
 import { pack, unpack } from './compression.ts'
-import { seal, unseal } from './keys.ts'
+import { SEAL_OVERHEAD, seal, unseal } from './keys.ts'
 import { isLabelCutOff, refuseLabel } from './label.ts'
 import type { EnvelopeOptions } from './packet.ts'
 
@@ -14,9 +15,12 @@ export function wrapStream(message: Uint8Array, options: EnvelopeOptions): Uint8
   const { compression, keyring, random, key } = options
   const bytes = compression ? pack(message) : message
   if (!keyring?.sealOutgoing) return bytes
-  const header = frameHeader(29 + bytes.length)
+  const header = new Writer(FRAME_HEADER)
+    .u8(TYPE.encrypted)
+    .u32(SEAL_OVERHEAD + bytes.length)
+    .finish()
   const sealed = seal(keyring, random, bytes, header, key)
-  return concat(header, sealed)
+  return new Writer(FRAME_HEADER + sealed.length).put(header).put(sealed).finish()
 }
 
 /**
@@ -47,18 +51,4 @@ function openStream(content: Uint8Array, { keyring, decrypted }: EnvelopeOptions
   if (content.length < FRAME_HEADER + length) return undefined
   const header = content.subarray(0, FRAME_HEADER)
   return unseal(keyring, content.subarray(FRAME_HEADER, FRAME_HEADER + length), header, decrypted)
-}
-
-function frameHeader(length: number): Uint8Array {
-  const header = new Uint8Array(FRAME_HEADER)
-  header[0] = TYPE.encrypted
-  new DataView(header.buffer).setUint32(1, length)
-  return header
-}
-
-function concat(head: Uint8Array, tail: Uint8Array): Uint8Array {
-  const out = new Uint8Array(head.length + tail.length)
-  out.set(head)
-  out.set(tail, head.length)
-  return out
 }

@@ -10,11 +10,8 @@ export interface Suspect {
 }
 
 /** The node is dead. If `from` is the node itself, it left. */
-export interface Dead {
+export interface Dead extends Omit<Suspect, 'kind'> {
   readonly kind: 'dead'
-  readonly incarnation: number
-  readonly node: string
-  readonly from: string
 }
 
 export function accusationFields({ incarnation, node, from }: Suspect | Dead): Record<string, Field> {
