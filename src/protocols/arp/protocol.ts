@@ -24,6 +24,7 @@ export class ArpProtocol implements NeighborProtocol<number> {
   readonly ineligible = arpIneligible
   readonly reply = new Uint8Array(MINIMUM_FRAME)
   readonly claimed = claimedAddress
+  readonly readReply = readReply
   /** A request and a reply, because hosts differ in which of them they believe. */
   readonly frames = 2
 
@@ -59,10 +60,6 @@ export class ArpProtocol implements NeighborProtocol<number> {
   /** If the interface has no address, the request is a probe, without a sender address (RFC 5227 section 1.1). */
   request(target: number, { mac, ipv4 = 0 }: InterfaceIdentity, to = BROADCAST): Uint8Array {
     return requestFrame(macFromBytes(mac), addressOf(ipv4), addressOf(target), to)
-  }
-
-  readReply(frame: Uint8Array, length: number): { target: number; mac: Mac } | undefined {
-    return readReply(frame, length)
   }
 
   text(key: number): string {

@@ -9,6 +9,7 @@ import {
   ETHERTYPE_ARP,
   HEADER_LENGTH,
   type InterfaceIdentity,
+  isSentTo,
   MINIMUM_FRAME,
   matches,
   payloadOffset,
@@ -47,7 +48,7 @@ export function answer(
   const at = arpOffset(frame, length)
   if (at < 0) return 'malformed'
   if (frame[at + 6] !== 0 || frame[at + 7] !== REQUEST) return 'notRequest'
-  if (!isBroadcast(frame) && !sameMac(frame, 0, on.mac)) return 'ethernetDestination'
+  if (!isBroadcast(frame) && !isSentTo(frame, on.mac)) return 'ethernetDestination'
   const address = addresses.get(int32(frame, at + TARGET_IP))
   if (address === undefined) return 'notAnnounced'
   if (!matches(address, on.name)) return 'notMatchInterface'
@@ -115,11 +116,6 @@ export function arpOffset(frame: Uint8Array, length: number): number {
 
 function isBroadcast(frame: Uint8Array): boolean {
   for (let index = 0; index < 6; index++) if (frame[index] !== 0xff) return false
-  return true
-}
-
-function sameMac(frame: Uint8Array, at: number, mac: Uint8Array): boolean {
-  for (let index = 0; index < 6; index++) if (frame[at + index] !== mac[index]) return false
   return true
 }
 

@@ -1,7 +1,7 @@
 /** A DHCP message in UDP (RFC 768), IPv4 (RFC 791) and Ethernet. The kernel would not send from a Service's address. */
-import { type Address, addressBytes, BROADCAST, type Mac } from '../../core/ip/index.ts'
+import { type Address, BROADCAST, type Mac } from '../../core/ip/index.ts'
 import { DecodeError, internetChecksum, Reader, Writer } from '../bytes/index.ts'
-import { decodeFrame, ETHERTYPE_IPV4, encodeFrame } from '../ethernet/index.ts'
+import { decodeFrame, ETHERTYPE_IPV4, ipFrame } from '../ethernet/index.ts'
 import { decodeMessage, encodeMessage, isFromServer, type Message } from './message.ts'
 
 const SERVER_PORT = 67
@@ -18,34 +18,16 @@ export interface Destination {
 }
 
 const EVERYONE: Destination = { mac: BROADCAST, address: { family: 'ipv4', value: 0xffffffffn } }
+const NO_ADDRESS: Address = { family: 'ipv4', value: 0n }
 
 /** The source address is the message's `clientAddress`, or else 0.0.0.0: RFC 2131 section 4.1. */
 export function encodeDhcpFrame(message: Message, source: Mac, to: Destination = EVERYONE): Uint8Array {
   const payload = encodeMessage(message)
   const length = UDP_HEADER + payload.length
-  const addresses = new Writer(8)
-    .u32(Number(message.clientAddress?.value ?? 0n))
-    .put(addressBytes(to.address))
-    .finish()
   const [from, port] = isFromServer(message.type) ? [SERVER_PORT, CLIENT_PORT] : [CLIENT_PORT, SERVER_PORT]
-  const udp = new Writer(6).u16(from).u16(port).u16(length).finish()
-  const pseudoHeader = new Writer(12).put(addresses).u16(UDP).u16(length).finish()
-  const ip = new Writer(10)
-    .u16(0x4500) // version 4, a header of 5 words
-    .u16(IP_HEADER + length)
-    .u32(0) // not fragmented
-    .u8(64) // TTL
-    .u8(UDP)
-    .finish()
-  const packet = new Writer(IP_HEADER + length)
-    .put(ip)
-    .u16(internetChecksum(ip, addresses))
-    .put(addresses)
-    .put(udp)
-    .u16(internetChecksum(pseudoHeader, udp, payload) || 0xffff) // 0 would mean that there is none
-    .put(payload)
-    .finish()
-  return encodeFrame({ destination: to.mac, source, etherType: ETHERTYPE_IPV4, payload: packet })
+  const datagram = new Writer(length).u16(from).u16(port).u16(length).u16(0).put(payload).finish()
+  const macs = { source, destination: to.mac }
+  return ipFrame({ macs, source: message.clientAddress ?? NO_ADDRESS, destination: to.address }, 'UDP', datagram)
 }
 
 /**

@@ -59,3 +59,8 @@ export function payloadOffset(bytes: Uint8Array, length: number, etherType: numb
 export function isUnicast(frame: Uint8Array): boolean {
   return (frame[0]! & 1) === 0
 }
+
+export function isSentTo(frame: Uint8Array, mac: Uint8Array): boolean {
+  for (let index = 0; index < 6; index++) if (frame[index] !== mac[index]) return false
+  return true
+}

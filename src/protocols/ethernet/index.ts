@@ -1,4 +1,5 @@
 export * from './announced-address.ts'
 export * from './eligibility.ts'
 export * from './frame.ts'
+export * from './ip.ts'
 export * from './neighbor-protocol.ts'

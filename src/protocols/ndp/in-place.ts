@@ -7,6 +7,7 @@ import {
   ETHERTYPE_IPV6,
   HEADER_LENGTH,
   type InterfaceIdentity,
+  isSentTo,
   matches,
   payloadOffset,
 } from '../ethernet/index.ts'
@@ -63,7 +64,7 @@ export class InPlace {
     if (!saysItsMac || isUnspecified(frame, at + SOURCE) || frame[at + SOURCE] === 0xff || frame[at + TARGET] === 0xff)
       return false
     const toGroup = frame[0] === 0x33 && frame[1] === 0x33
-    if (!toGroup && !isSame(frame, 0, on.mac)) return false
+    if (!toGroup && !isSentTo(frame, on.mac)) return false
     const target = this.#addressIn(frame, at + TARGET)
     const address = addresses.get(target)
     if (address === undefined || !matches(address, on.name)) return false
@@ -142,11 +143,6 @@ function checksum(bytes: Uint8Array, at: number, body: number): number {
 
 function isUnspecified(bytes: Uint8Array, at: number): boolean {
   for (let index = 0; index < 16; index++) if (bytes[at + index] !== 0) return false
-  return true
-}
-
-function isSame(bytes: Uint8Array, at: number, mac: Uint8Array): boolean {
-  for (let index = 0; index < 6; index++) if (bytes[at + index] !== mac[index]) return false
   return true
 }
 

@@ -15,6 +15,8 @@ import {
 
 export class NdpProtocol implements NeighborProtocol<bigint> {
   readonly ineligible = ndpIneligible
+  readonly request = requestNdp
+  readonly text = textOf
   readonly frames = 1
   reply: Uint8Array = new Uint8Array(0)
   requested = 0n
@@ -55,18 +57,10 @@ export class NdpProtocol implements NeighborProtocol<bigint> {
     return this.#inPlace.gratuitous(key, on)
   }
 
-  request(target: bigint, on: InterfaceIdentity, to?: Mac): Uint8Array {
-    return requestNdp(target, on, to)
-  }
-
   readReply(frame: Uint8Array, length: number): { target: bigint; mac: Mac } | undefined {
     if (!mayBe(frame, length, ADVERTISEMENT)) return undefined
     const received = readFrame(frame.subarray(0, length))
     if (received?.packet.message.kind !== 'advertisement') return undefined
     return { target: received.packet.message.target, mac: senderMac(received) }
-  }
-
-  text(key: bigint): string {
-    return textOf(key)
   }
 }

@@ -1,8 +1,8 @@
 /** A SYN in an Ethernet frame, and the answer to it (RFC 9293 section 3.1). */
 import { type Address, addressBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
-import { HEADER_LENGTH } from '../ethernet/index.ts'
-import { type Flow, ipFrame, isTooBig } from './packet.ts'
+import { HEADER_LENGTH, ipFrame } from '../ethernet/index.ts'
+import { type Flow, isTooBig } from './packet.ts'
 
 const TCP_HEADER = 20
 const ICMP = 1
