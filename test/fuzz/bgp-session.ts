@@ -51,7 +51,7 @@ export function fuzzSession(pieces: readonly Uint8Array[], polite: boolean, rand
     return { connected() {}, data() {}, drained() {}, closed() {} }
   })
   const target = { address: peer, port: 179 }
-  const options = { settings: ours, target, defaultLocalPref: 100, localAddresses: () => ({ connection: local }) }
+  const options = { settings: ours, target, localAddresses: () => ({ connection: local }) }
   const session = new Session(options, { clock, random, streams: streams.host(local) })
   session.start()
   for (const piece of pieces) {

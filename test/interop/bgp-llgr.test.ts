@@ -31,7 +31,7 @@ function sessionOf(longLivedStaleSeconds: number | undefined): Session {
   const gracefulRestart = { seconds: RESTART_SECONDS, restarting: false }
   const settings = { ...settingsOf(peer, 'node-a', false), gracefulRestart }
   const localAddresses = () => ({ connection: parseAddress(OURS.ipv4)! })
-  const options = { settings, target: targetOf(peer), defaultLocalPref: 100, localAddresses }
+  const options = { settings, target: targetOf(peer), localAddresses }
   const session = new Session(options, { clock, random, streams: linuxStreams })
   session.start()
   return session

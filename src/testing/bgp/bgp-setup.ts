@@ -87,7 +87,7 @@ export class BgpSetup {
     const settings = theirSettings({ identifier: address, ...waits, ...change })
     const { clock, random } = this
     const localAddresses = () => ({ connection: address })
-    const options = { settings, target: { address: OURS, port: dials }, defaultLocalPref: 100, localAddresses }
+    const options = { settings, target: { address: OURS, port: dials }, localAddresses }
     const session = new Session(options, { clock, random, streams: this.streams.host(address) })
     await this.streams.host(address).listen({ port: 179 }, stream => session.accept(stream))
     session.start()

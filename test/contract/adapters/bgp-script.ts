@@ -88,7 +88,6 @@ export class Setup {
       get target() {
         return { address: LOOPBACK, port: router.port }
       },
-      defaultLocalPref: 100,
       localAddresses: () => ({ connection: LOOPBACK, ipv6: parseAddress('2001:db8::10')! }),
     }
     const ports = { clock: this.clock, random: this.random, streams: linuxStreams }

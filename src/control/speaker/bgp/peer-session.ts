@@ -19,7 +19,7 @@ import { PeerWatch } from './peer-watch.ts'
 import { identify } from './router-id.ts'
 import { ANSWER_MS, testBfd, testRouter } from './router-test.ts'
 import { SessionReport, type Unsent } from './session-report.ts'
-import { type AddressedPeer, DEFAULT_LOCAL_PREF, linkOf, OTHER_FAMILY, passwordProblem, targetOf } from './settings.ts'
+import { type AddressedPeer, linkOf, OTHER_FAMILY, passwordProblem, targetOf } from './settings.ts'
 import { sourceProblem, withoutSource, withSource } from './source.ts'
 
 /** How often the message counters are read. */
@@ -268,7 +268,6 @@ export class PeerSession {
       get target() {
         return needs().target
       },
-      defaultLocalPref: DEFAULT_LOCAL_PREF,
       localAddresses: connection => localAddresses(connection, address, this.#interfaces()),
       identify: connection => this.#peer.routerId ?? identify(connection, node, this.#interfaces()),
     }

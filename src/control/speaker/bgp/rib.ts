@@ -4,9 +4,8 @@ import { routeKey, type ServiceRoute } from '../../../core/announcement/index.ts
 import type { Community } from '../../../core/config/index.ts'
 import { bgpPeerOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
-import type { Route } from '../../../protocols/bgp/index.ts'
+import { DEFAULT_LOCAL_PREF, type Route } from '../../../protocols/bgp/index.ts'
 import type { Routes } from './backend.ts'
-import { DEFAULT_LOCAL_PREF } from './settings.ts'
 
 export class Rib implements Routes {
   readonly #services = new Map<string, readonly ServiceRoute[]>()

@@ -5,8 +5,6 @@ import type { StreamTarget } from '../../../ports/index.ts'
 import type { Settings } from '../../../protocols/bgp/index.ts'
 import { identifierOf } from './router-id.ts'
 
-/** As FRR sends it. */
-export const DEFAULT_LOCAL_PREF = 100
 export const DEFAULT_HOLD_MS = 90_000
 export const RESTART_SECONDS = 120
 /** CS6, network control. */

@@ -3,7 +3,7 @@ import { Writer } from '../../bytes/index.ts'
 import { BgpError } from '../errors.ts'
 import { PLAIN_WIRE, type Wire } from '../wire.ts'
 import { type Keepalive, keepalive } from './keepalive.ts'
-import { HEADER_LENGTH, type MessageCodec } from './kind.ts'
+import { HEADER_LENGTH, MAX_LENGTH, type MessageCodec } from './kind.ts'
 import { type Notification, notification } from './notification.ts'
 import { type Open, open } from './open.ts'
 import { type RouteRefresh, routeRefresh } from './route-refresh.ts'
@@ -43,7 +43,7 @@ export interface Frame {
 export function lengthFits(type: number, length: number, extended: boolean): boolean | undefined {
   const codec = BY_TYPE.get(type)
   if (codec === undefined) return undefined
-  return length >= codec.minLength && length <= (extended ? codec.extendedMaxLength : codec.maxLength)
+  return length >= codec.minLength && length <= codec.maxLength && (extended || length <= MAX_LENGTH)
 }
 
 /**

@@ -9,7 +9,6 @@ export const keepalive: MessageCodec<Keepalive> = {
   type: 4,
   minLength: HEADER_LENGTH,
   maxLength: HEADER_LENGTH,
-  extendedMaxLength: HEADER_LENGTH,
   decode: () => ({ kind: 'keepalive' }),
   encode: () => {},
 }

@@ -4,10 +4,9 @@ import type { Wire } from '../wire.ts'
 /** Reads and writes one kind of message, without the header. */
 export interface MessageCodec<T> {
   readonly type: number
-  /** Checks the length of the whole message. `extended`: RFC 8654 was negotiated. */
+  /** Of the whole message. Without RFC 8654, none is longer than `MAX_LENGTH`. */
   readonly minLength: number
   readonly maxLength: number
-  readonly extendedMaxLength: number
   /**
    * @throws BgpError
    */

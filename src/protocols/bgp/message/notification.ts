@@ -1,5 +1,5 @@
 import { Reader } from '../../bytes/index.ts'
-import { EXTENDED_MAX_LENGTH, MAX_LENGTH, type MessageCodec } from './kind.ts'
+import { EXTENDED_MAX_LENGTH, type MessageCodec } from './kind.ts'
 
 /** RFC 4271 section 4.5: the reason for closing the connection. */
 export interface Notification {
@@ -12,8 +12,7 @@ export interface Notification {
 export const notification: MessageCodec<Notification> = {
   type: 3,
   minLength: 21,
-  maxLength: MAX_LENGTH,
-  extendedMaxLength: EXTENDED_MAX_LENGTH,
+  maxLength: EXTENDED_MAX_LENGTH,
   decode: body => {
     const reader = new Reader(body)
     return { kind: 'notification', code: reader.u8(), subcode: reader.u8(), data: reader.rest().slice() }

@@ -29,7 +29,6 @@ export const open: MessageCodec<Open> = {
   type: 1,
   minLength: 29,
   maxLength: MAX_LENGTH, // RFC 8654 section 4: never longer
-  extendedMaxLength: MAX_LENGTH,
   decode: body => {
     try {
       return decodeOpen(new Reader(body))

@@ -1,6 +1,6 @@
 import { Reader } from '../../bytes/index.ts'
 import type { AfiSafi } from '../family.ts'
-import { EXTENDED_MAX_LENGTH, MAX_LENGTH, type MessageCodec } from './kind.ts'
+import { EXTENDED_MAX_LENGTH, type MessageCodec } from './kind.ts'
 
 /** RFC 2918: a request to send the routes of the family again. RFC 7313 section 3.2 defines the other subtypes. */
 export interface RouteRefresh extends AfiSafi {
@@ -17,8 +17,7 @@ export const END_OF_REFRESH = 2
 export const routeRefresh: MessageCodec<RouteRefresh> = {
   type: 5,
   minLength: 23,
-  maxLength: MAX_LENGTH,
-  extendedMaxLength: EXTENDED_MAX_LENGTH,
+  maxLength: EXTENDED_MAX_LENGTH,
   decode: body => {
     const reader = new Reader(body)
     const afi = reader.u16()

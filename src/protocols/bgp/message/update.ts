@@ -11,7 +11,7 @@ import {
 import { BgpError } from '../errors.ts'
 import { decodeNlri, encodeNlri, type Nlri } from '../nlri.ts'
 import type { Wire } from '../wire.ts'
-import { EXTENDED_MAX_LENGTH, MAX_LENGTH, type MessageCodec } from './kind.ts'
+import { EXTENDED_MAX_LENGTH, type MessageCodec } from './kind.ts'
 
 /** RFC 4271 section 4.3. IPv4 prefixes can be in the message's own fields. All others are in attributes. */
 export interface Update {
@@ -26,8 +26,7 @@ export interface Update {
 export const update: MessageCodec<Update> = {
   type: 2,
   minLength: 23,
-  maxLength: MAX_LENGTH,
-  extendedMaxLength: EXTENDED_MAX_LENGTH,
+  maxLength: EXTENDED_MAX_LENGTH,
   decode: decodeUpdate,
   encode: ({ withdrawn, attributes, nlri }, body, wire) => {
     const addPath = wire.addPath.includes('ipv4')

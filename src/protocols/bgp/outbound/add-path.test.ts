@@ -31,7 +31,7 @@ function agreedOn(addPath: readonly Family[], settings = ourSettings({ addPath: 
 }
 
 function opened(addPath = BOTH): Outbound {
-  const outbound = new Outbound({ localAsn: 64500, defaultLocalPref: 100 })
+  const outbound = new Outbound(64500)
   outbound.open(agreedOn(addPath), local)
   return outbound
 }
@@ -244,7 +244,7 @@ test('after any sequence of changes the peer has exactly the right copies of eve
   )
   await fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), agreement, (actions, last) => {
-      const outbound = new Outbound({ localAsn: 64500, defaultLocalPref: 100 })
+      const outbound = new Outbound(64500)
       const desired = new Map<string, Route>()
       let takes: readonly Family[] = last
       let peer = new Peer(takes)

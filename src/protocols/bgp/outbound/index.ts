@@ -1,3 +1,3 @@
 export type { LocalAddresses } from './next-hop.ts'
 export { Outbound } from './outbound.ts'
-export type { Route } from './route.ts'
+export { DEFAULT_LOCAL_PREF, type Route } from './route.ts'

@@ -28,7 +28,7 @@ const internal = agreedOn({ internal: true, wire: { ...wire, internal: true } })
 const twoByte = agreedOn({ wire: { ...wire, asnBytes: 2 } })
 
 function opened(agreed = agreedOn(), local = overIPv4, localAsn = 64500): Outbound {
-  const outbound = new Outbound({ localAsn, defaultLocalPref: 100 })
+  const outbound = new Outbound(localAsn)
   outbound.open(agreed, local)
   return outbound
 }
@@ -389,7 +389,7 @@ test('a route with attributes too long for a message is not sent, and its older 
 })
 
 test('without a session no changes are collected', () => {
-  const outbound = new Outbound({ localAsn: 1, defaultLocalPref: 100 })
+  const outbound = new Outbound(1)
   outbound.announce([route('10.0.0.1/32')])
   assert.equal(outbound.next(), undefined)
   assert.equal(outbound.reasonNotSent(prefix('10.0.0.1/32')), 'the session is not established')

@@ -10,13 +10,6 @@ import { announcement, split, withdrawal } from './packing.ts'
 import { copyOf, isFirst, keyOf, PathTable, pathsOf } from './paths.ts'
 import { attributesKey, pathAttributes, type Route, type RouteAttributes, type Sender } from './route.ts'
 
-/** The local settings that routes depend on. */
-export interface OutboundSettings {
-  readonly localAsn: number
-  /** The default LOCAL_PREF for internal peers. */
-  readonly defaultLocalPref: number
-}
-
 interface DesiredRoute {
   readonly prefix: Nlri
   readonly attributes: RouteAttributes
@@ -51,7 +44,7 @@ const NOTHING_VALID = ''
  * by one when they can be sent, so a slow peer needs no memory and always gets the newest routes.
  */
 export class Outbound {
-  readonly #settings: OutboundSettings
+  readonly #localAsn: number
   readonly #desired = new PathTable<DesiredRoute>()
   readonly #advertised = new PathTable<AdvertisedRoute>()
   /** Keys of routes that may differ between the two. */
@@ -61,8 +54,8 @@ export class Outbound {
   readonly #marks = new Marks()
   readonly #tooLarge = new Set<string>()
 
-  constructor(settings: OutboundSettings) {
-    this.#settings = settings
+  constructor(localAsn: number) {
+    this.#localAsn = localAsn
   }
 
   /** The number of prefixes to advertise. */
@@ -138,8 +131,7 @@ export class Outbound {
   open(agreed: Agreed, local: LocalAddresses): void {
     this.close()
     const { families, wire, onlyToCustomer } = agreed
-    const { localAsn: asn, defaultLocalPref } = this.#settings
-    const sender = { asn, defaultLocalPref, wire, onlyToCustomer }
+    const sender = { asn: this.#localAsn, wire, onlyToCustomer }
     this.#open = { agreed, sender, hops: hopsOf(agreed, local) }
     this.#marks.open(families)
     const routes = [...this.routes()]

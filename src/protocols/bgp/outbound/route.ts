@@ -4,6 +4,9 @@ import type { AsSegment, Attribute, ExtendedCommunity } from '../attribute/index
 import { AS_TRANS } from '../message/index.ts'
 import type { Wire } from '../wire.ts'
 
+/** As FRR sends it. */
+export const DEFAULT_LOCAL_PREF = 100
+
 /** A prefix to advertise, with its attributes. */
 export interface Route {
   readonly prefix: Prefix
@@ -12,7 +15,7 @@ export interface Route {
 
 /** The attributes of a route, without those that the session adds. Routes can share the same object. */
 export interface RouteAttributes {
-  /** For internal peers. Absent: the session's default. */
+  /** For internal peers. Absent: `DEFAULT_LOCAL_PREF`. */
   readonly localPref?: number
   /** Absent: not sent. */
   readonly med?: number
@@ -27,8 +30,8 @@ export interface RouteAttributes {
 }
 
 /** The same key means the same attributes on the wire. External peers get no LOCAL_PREF, for example. */
-export function attributesKey(attributes: RouteAttributes, { wire, defaultLocalPref }: Sender): string {
-  const { localPref = defaultLocalPref, med, communities, prepend = 0, linkBandwidth } = attributes
+export function attributesKey(attributes: RouteAttributes, { wire }: Sender): string {
+  const { localPref = DEFAULT_LOCAL_PREF, med, communities, prepend = 0, linkBandwidth } = attributes
   const listed = sorted(communities).map(({ kind, parts }) => `${kind}:${parts.join(':')}`)
   return [wire.internal ? localPref : prepend, med, linkBandwidth, ...listed].join(' ')
 }
@@ -39,7 +42,6 @@ function sorted(communities: readonly Community[]): Community[] {
 
 export interface Sender {
   readonly asn: number
-  readonly defaultLocalPref: number
   readonly wire: Wire
   /** RFC 9234 section 5 */
   readonly onlyToCustomer: boolean
@@ -47,7 +49,7 @@ export interface Sender {
 
 /** All attributes except those for next hop and prefixes, sorted by type. */
 export function pathAttributes(route: RouteAttributes, sender: Sender): Attribute[] {
-  const { asn, defaultLocalPref, wire } = sender
+  const { asn, wire } = sender
   const path = asPathOf(route, sender)
   const narrow = wire.asnBytes === 2 && asn > 0xffff
   const attributes: Attribute[] = [
@@ -55,7 +57,7 @@ export function pathAttributes(route: RouteAttributes, sender: Sender): Attribut
     { kind: 'as path', segments: narrow ? withoutLarge(path) : path },
   ]
   if (route.med !== undefined) attributes.push({ kind: 'med', value: route.med })
-  if (wire.internal) attributes.push({ kind: 'local pref', value: route.localPref ?? defaultLocalPref })
+  if (wire.internal) attributes.push({ kind: 'local pref', value: route.localPref ?? DEFAULT_LOCAL_PREF })
   const communities = sorted(route.communities)
   const standard = communities.filter(one => one.kind === 'standard').map(({ parts: [a, b] }) => a * 0x10000 + b)
   const large = communities.filter(one => one.kind === 'large').map(({ parts }) => parts)

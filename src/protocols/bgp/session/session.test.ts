@@ -42,7 +42,6 @@ class Setup {
     const options = {
       settings,
       target,
-      defaultLocalPref: 100,
       localAddresses: () => ({ connection: address, ipv6: ip('2001:db8::10') }),
     }
     const { clock, random } = this

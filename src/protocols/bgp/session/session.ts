@@ -9,8 +9,6 @@ import { type ConnectionOptions, Connections, type SessionPorts } from './connec
 import type { Direction, MessageCounts } from './machine.ts'
 
 export interface SessionOptions extends ConnectionOptions {
-  /** The default LOCAL_PREF for internal peers. */
-  readonly defaultLocalPref: number
   /** The addresses that can be next hops on this connection. */
   localAddresses(connection: StreamEndpoint): LocalAddresses
 }
@@ -80,8 +78,7 @@ export class Session extends Connections {
     this.#options = options
     this.#ports = ports
     this.#listener = listener
-    const { settings, defaultLocalPref } = options
-    this.#outbound = new Outbound({ localAsn: settings.localAsn, defaultLocalPref })
+    this.#outbound = new Outbound(options.settings.localAsn)
   }
 
   announce(routes: Iterable<Route>): void {
