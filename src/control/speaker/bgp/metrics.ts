@@ -9,7 +9,7 @@ import {
   type Metrics,
   NATIVE_BGP_METRICS,
 } from '../../../ports/index.ts'
-import { type Direction, type Notification, type SessionStatus, totalMessages } from '../../../protocols/bgp/index.ts'
+import { type SessionStatus, totalMessages } from '../../../protocols/bgp/index.ts'
 import { NotificationCounts } from './notification-counts.ts'
 import { peerLabel } from './settings.ts'
 
@@ -39,6 +39,7 @@ export type Sharers = Map<string, Set<SessionMetrics>>
 
 /** The metrics of one session, or of all sessions with the same labels. */
 export class SessionMetrics {
+  readonly notifications: NotificationCounts
   readonly #labels: MetricLabels
   readonly #sharers: Sharers
   readonly #key: string
@@ -49,7 +50,6 @@ export class SessionMetrics {
   readonly #prefixesReceived: Gauge
   readonly #since: Gauge
   readonly #flaps: Counter
-  readonly #notifications: NotificationCounts
   readonly #counters: { readonly counter: Counter; readonly count: (status: Counted) => number; current: number }[]
   #current: Current = { state: 'idle', advertised: 0, desired: 0, prefixesReceived: 0 }
 
@@ -61,7 +61,7 @@ export class SessionMetrics {
     this.#pending = metrics.gauge(NATIVE_BGP_METRICS.pending)
     this.#prefixesReceived = metrics.gauge(NATIVE_BGP_METRICS.received)
     this.#since = metrics.gauge(NATIVE_BGP_METRICS.established)
-    this.#notifications = new NotificationCounts(metrics, this.#labels)
+    this.notifications = new NotificationCounts(metrics, this.#labels)
     this.#flaps = metrics.counter(NATIVE_BGP_METRICS.flaps)
     this.#counters = counted().map(([metric, count]) => ({ counter: metrics.counter(metric), count, current: 0 }))
     // Prometheus sees no increase in a series that begins with 1.
@@ -94,21 +94,17 @@ export class SessionMetrics {
     this.#flaps.inc(this.#labels)
   }
 
-  notified(direction: Direction, notification: Notification): void {
-    this.#notifications.count(direction, notification)
-  }
-
   /** Removes the metrics when the last session with these labels ends. */
   remove(): void {
     const sharing = this.#sharers.get(this.#key)
     sharing?.delete(this)
     const [other] = sharing ?? []
     if (other !== undefined) {
-      other.#notifications.inherit(this.#notifications)
+      other.notifications.inherit(this.notifications)
       other.#showAll()
       return
     }
-    this.#notifications.remove()
+    this.notifications.remove()
     this.#sharers.delete(this.#key)
     const counters = this.#counters.map(({ counter }) => counter)
     const gauges = [this.#up, this.#announced, this.#pending, this.#prefixesReceived, this.#since]
@@ -119,24 +115,12 @@ export class SessionMetrics {
   /** Up only if all sessions with these labels are up, so that an alert shows the worst. */
   #showAll(): void {
     const current = [...(this.#sharers.get(this.#key) ?? [])].map(one => one.#current)
-    const sum = (numberOf: (one: Current) => number) => current.reduce((total, one) => total + numberOf(one), 0)
-    this.#up.set(current.every(({ state }) => state === 'established') ? 1 : 0, this.#labels)
-    this.#announced.set(
-      sum(({ advertised }) => advertised),
-      this.#labels,
-    )
-    this.#pending.set(
-      sum(({ desired }) => desired),
-      this.#labels,
-    )
-    this.#prefixesReceived.set(
-      sum(({ prefixesReceived }) => prefixesReceived),
-      this.#labels,
-    )
-    for (const state of STATES)
-      this.#state.set(
-        sum(one => (one.state === state ? 1 : 0)),
-        { ...this.#labels, state },
-      )
+    const sum = (field: Exclude<keyof Current, 'state'>) => current.reduce((total, one) => total + one[field], 0)
+    const countIn = (state: Current['state']) => current.filter(one => one.state === state).length
+    this.#up.set(countIn('established') === current.length ? 1 : 0, this.#labels)
+    this.#announced.set(sum('advertised'), this.#labels)
+    this.#pending.set(sum('desired'), this.#labels)
+    this.#prefixesReceived.set(sum('prefixesReceived'), this.#labels)
+    for (const state of STATES) this.#state.set(countIn(state), { ...this.#labels, state })
   }
 }

@@ -246,7 +246,7 @@ export class NativeSessions implements BgpBackend {
     log.info({ event: 'peerAdded', peer: peerText(peer.endpoint), bgpPeer: bgpPeerOf(peer.name), msg })
     if (peer.passive && this.#context.listenAt === undefined) this.#reporter.refused(peer, NOT_LISTENING)
     const session = new PeerSession(found, this.#profileOf(peer), this.#context, !this.#complete)
-    session.onObstaclesChange(() => this.#listeners.notify())
+    session.obstacleListeners.add(() => this.#listeners.notify())
     this.#sessions.set(peer.name, session)
     session.start(this.#routesFor(peer))
     if (this.#complete) session.bgp.complete()

@@ -30,6 +30,8 @@ export class PeerSession {
   readonly #context: PeerContext
   /** Takes the connections that the router opens, and has the routes. */
   readonly bgp: Session
+  /** Called when the established session begins or ceases to hold routes back. */
+  readonly obstacleListeners = new Listeners()
   readonly #report: SessionReport
   readonly #restarting: boolean
   #peer: AddressedPeer
@@ -38,7 +40,6 @@ export class PeerSession {
   #unfollowLink = () => {}
   #lost: string | undefined
   #obstacles = ''
-  readonly #obstacleListeners = new Listeners()
   /** Our address in the last session, if the router opened it. */
   #dialledAt: Address | undefined
 
@@ -116,7 +117,7 @@ export class PeerSession {
     this.bgp.stop(stopReason)
     this.#showing?.cancel()
     this.#unfollowLink()
-    this.#report.remove()
+    this.#report.metrics.remove()
   }
 
   /** Applies the changes to the running session. Returns why it needs a new session instead; empty if it does not. */
@@ -187,12 +188,12 @@ export class PeerSession {
   announce(routes: readonly Route[]): void {
     this.bgp.announce(routes)
     this.#logUnsent(routes)
-    this.#report.counts(this.bgp.status)
+    this.#report.metrics.show(this.bgp.status)
   }
 
   withdraw(prefixes: readonly Prefix[]): void {
     this.bgp.withdraw(prefixes)
-    this.#report.counts(this.bgp.status)
+    this.#report.metrics.show(this.bgp.status)
   }
 
   /** Undefined if the peer has no BFD profile. */
@@ -210,15 +211,10 @@ export class PeerSession {
     return this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : OTHER_FAMILY
   }
 
-  /** Calls the listener when the established session begins or ceases to hold routes back. */
-  onObstaclesChange(listener: () => void): void {
-    this.#obstacleListeners.add(listener)
-  }
-
   #checkObstacles(): void {
     const before = this.#obstacles
     this.#obstacles = this.bgp.obstacles.join()
-    if (this.#obstacles !== before) this.#obstacleListeners.notify()
+    if (this.#obstacles !== before) this.obstacleListeners.notify()
   }
 
   async #tryNow(): Promise<void> {
@@ -280,8 +276,8 @@ export class PeerSession {
           this.#report.closed(reason, established, this.bgp.status)
           this.#checkObstacles()
         },
-        notified: (direction, notification) => this.#report.notified(direction, notification),
-        advertised: () => this.#report.counts(this.bgp.status),
+        notified: (direction, notification) => this.#report.metrics.notifications.count(direction, notification),
+        advertised: () => this.#report.metrics.show(this.bgp.status),
         faults: faults => this.#report.malformed(faults),
       },
     )

@@ -80,7 +80,7 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#backend = options.backend
     this.#missingBfd = new MissingBfd(options)
     this.#backend.subscribe(() => {
-      for (const service of this.#rib.services()) this.#notify(service)
+      for (const service of this.#rib.services()) this.#listeners.notify(service)
     })
     options.gateways?.subscribe(() => this.#config && this.setPeers(this.#config))
   }
@@ -117,12 +117,12 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#rib.set(service, routes)
     const msg = 'making advertisements using BGP'
     this.#options.log.info({ event: 'updatedAdvertisements', service, numAds: routes.length, msg })
-    this.#notify(service)
+    this.#listeners.notify(service)
   }
 
   deleteBalancer(service: string): void {
     this.#rib.delete(service)
-    this.#notify(service)
+    this.#listeners.notify(service)
   }
 
   /** Never blocks and never fails: a session sends later what it cannot send now. */
@@ -270,9 +270,5 @@ export class BgpProtocol implements AnnounceProtocol {
       ...this.#peers.map(peer => testRouterOfDaemon(peer, () => this.view(peer.name, []).state, testPorts)),
     ])
     return { routers: tests.filter(test => test !== undefined), bfd: [], ...(connected.length > 0 && { connected }) }
-  }
-
-  #notify(service: string): void {
-    this.#listeners.notify(service)
   }
 }

@@ -3,9 +3,7 @@ import type { Logger } from '../../../ports/index.ts'
 import {
   type Agreed,
   type CloseReason,
-  type Direction,
   describeClose,
-  type Notification,
   type SessionStatus,
   totalMessages,
 } from '../../../protocols/bgp/index.ts'
@@ -30,9 +28,9 @@ export interface Unsent {
 /** What only native mode knows of a session: its counters, failed attempts, and why it last ended. */
 export class SessionReport {
   readonly history: SessionHistory
+  readonly metrics: SessionMetrics
   readonly #context: PeerContext
   readonly #reporter: BgpReporter
-  readonly #metrics: SessionMetrics
   readonly #signatures: SignatureWatch
   #peer: AddressedPeer
   #log: Logger
@@ -49,7 +47,7 @@ export class SessionReport {
     this.#peer = peer
     this.#log = this.#reporter.logOf(peer)
     this.#signatures = new SignatureWatch(context.streams)
-    this.#metrics = new SessionMetrics(context.metrics, peer, context.sharers)
+    this.metrics = new SessionMetrics(context.metrics, peer, context.sharers)
   }
 
   /** Why the last attempt or session ended, as text. */
@@ -77,18 +75,9 @@ export class SessionReport {
     this.#log = this.#reporter.logOf(peer)
   }
 
-  /** The session is removed for good. */
-  remove(): void {
-    this.#metrics.remove()
-  }
-
-  counts(status: SessionStatus): void {
-    this.#metrics.show(status)
-  }
-
   /** To be called from time to time: message counters change without an event. */
   lookAt(status: SessionStatus): void {
-    this.#metrics.show(status)
+    this.metrics.show(status)
     this.#signatures.received(totalMessages(status.received))
     if (this.#peer.passive && status.state === 'active') this.#logRejectedSignatures()
   }
@@ -107,12 +96,12 @@ export class SessionReport {
       ...(this.#peer.maxPaths !== undefined && { addPath: wire.addPath }),
       ...(local && { localAddress: peerText({ address: local.address }) }),
     })
-    this.#metrics.established(this.#context.clock.now())
-    this.#metrics.show(status)
+    this.metrics.established(this.#context.clock.now())
+    this.metrics.show(status)
   }
 
   closed(reason: CloseReason, established: boolean, status: SessionStatus): void {
-    this.#metrics.show(status)
+    this.metrics.show(status)
     const isUnexplained = isSilence(reason) || reason.kind === 'liveness lost'
     const isMissigned = isUnexplained && this.#signatures.hasOtherKey(targetOf(this.#peer))
     const why = this.#describe(reason)
@@ -126,15 +115,11 @@ export class SessionReport {
       this.#log.error({ event: 'peerNotification', error: why, msg: 'peer sent notification, closing session' })
     if (established) {
       this.history.ended(reason, why)
-      this.#metrics.flapped()
+      this.metrics.flapped()
       if (reason.kind === 'stopped') this.#reporter.stopped(this.#peer, why)
       else this.#reporter.down(this.#peer, why)
     } else if (reason.kind !== 'stopped' && reason.kind !== 'collision lost')
       this.#log.error({ op: 'connect', error: why, msg: 'failed to connect to peer' })
-  }
-
-  notified(direction: Direction, notification: Notification): void {
-    this.#metrics.notified(direction, notification)
   }
 
   /** Malformed UPDATEs that did not end the session (RFC 7606). */
