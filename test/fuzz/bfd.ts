@@ -32,7 +32,7 @@ export const bfd: Target<{ read: number; refused: number; changes: number; sent:
         nowMs += how & 0b0111_1100
         countRefusals(counts, BfdError, () => table.receive(arrival, nowMs))
         receiveEcho(table, bytes, nowMs)
-        for (const { session } of table.entries()) {
+        for (const { session } of table.values()) {
           session.tick(nowMs)
           assert.ok(!Number.isNaN(session.nextAt()), 'the session has no next step')
         }

@@ -25,27 +25,10 @@ export interface Arrival {
   readonly ttl: number
 }
 
-export class SessionTable<E extends Entry> {
-  readonly #byDiscriminator = new Map<number, E>()
-
+/** The sessions by our discriminator. */
+export class SessionTable<E extends Entry> extends Map<number, E> {
   add(entry: E): void {
-    this.#byDiscriminator.set(entry.session.discriminator, entry)
-  }
-
-  delete(entry: E): void {
-    this.#byDiscriminator.delete(entry.session.discriminator)
-  }
-
-  has(discriminator: number): boolean {
-    return this.#byDiscriminator.has(discriminator)
-  }
-
-  get(discriminator: number): E | undefined {
-    return this.#byDiscriminator.get(discriminator)
-  }
-
-  entries(): Iterable<E> {
-    return this.#byDiscriminator.values()
+    this.set(entry.session.discriminator, entry)
   }
 
   /** Passes the packet to its session and returns the session's entry. @throws BfdError if it must be discarded */
@@ -64,7 +47,7 @@ export class SessionTable<E extends Entry> {
 
   #find({ yourDiscriminator }: ControlPacket, arrival: Arrival): E | undefined {
     if (yourDiscriminator === 0) return this.#byAddresses(arrival)
-    const entry = this.#byDiscriminator.get(yourDiscriminator)
+    const entry = this.get(yourDiscriminator)
     return entry?.target.multihop === arrival.multihop ? entry : undefined
   }
 
@@ -73,7 +56,7 @@ export class SessionTable<E extends Entry> {
     const source = arrival.source()
     const destination = arrival.destination()
     let best: E | undefined
-    for (const entry of this.#byDiscriminator.values()) {
+    for (const entry of this.values()) {
       const { target, session } = entry
       if (target.multihop !== arrival.multihop || !sameAddress(target.peer, source)) continue
       if (target.local !== undefined && !sameAddress(target.local, destination)) continue

@@ -91,7 +91,7 @@ export class Endpoint {
   receive(data: Uint8Array, from: string, nowMs: number): void {
     const source = this.#peers.knows(from) ? from : UNKNOWN
     if (!this.#limit.pass(source, nowMs)) {
-      this.#refuse('RATE_LIMITED', from, 'more packets than a peer sends')
+      this.#options.refused?.('RATE_LIMITED', from, 'more packets than a peer sends')
       return
     }
     const packet = this.#decode(data, from)
@@ -138,7 +138,7 @@ export class Endpoint {
       return this.#codec.decode(data)
     } catch (error) {
       if (!(error instanceof HeartbeatError)) throw error
-      this.#refuse(error.code, from, error.message)
+      this.#options.refused?.(error.code, from, error.message)
       return undefined
     }
   }
@@ -146,10 +146,6 @@ export class Endpoint {
   #perform(effects: readonly Effect[]): void {
     for (const effect of effects)
       if (effect.kind === 'send') this.#options.send(this.#codec.encode(effect.packet), effect.to)
-      else this.#refuse(effect.code, effect.from, `node ${effect.node}`)
-  }
-
-  #refuse(code: RefusedPacket, from: string, detail: string): void {
-    this.#options.refused?.(code, from, detail)
+      else this.#options.refused?.(effect.code, effect.from, `node ${effect.node}`)
   }
 }

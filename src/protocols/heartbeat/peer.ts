@@ -174,15 +174,11 @@ export function changesEvidence(before: Peer | undefined, after: Peer): boolean 
   const same = before.state === after.state && before.joining === after.joining && before.address === after.address
   if (before.isOverdue !== after.isOverdue) return true
   if (!same || before.held !== after.held || !sameReport(before.report, after.report)) return true
-  return !sameNames(before.missing, after.missing) || !sameInterfaces(before, after)
+  return !sameNames(before.missing, after.missing) || !sameNames(before.interfaces, after.interfaces)
 }
 
-function sameInterfaces({ interfaces: before }: Peer, { interfaces: after }: Peer): boolean {
-  if (before === undefined || after === undefined) return before === after
-  return sameNames(before, after)
-}
-
-function sameNames(before: readonly string[], after: readonly string[]): boolean {
+function sameNames(before: readonly string[] | undefined, after: readonly string[] | undefined): boolean {
   if (before === after) return true
+  if (before === undefined || after === undefined) return false
   return before.length === after.length && before.every((name, place) => name === after[place])
 }

@@ -64,7 +64,7 @@ class BfdLoop implements BfdEntryHost {
     try {
       while (!this.#isOver()) this.#turn()
     } finally {
-      for (const entry of this.#table.entries()) entry.close()
+      for (const entry of this.#table.values()) entry.close()
       this.#receivers.close()
     }
   }
@@ -104,7 +104,7 @@ class BfdLoop implements BfdEntryHost {
   /** How late this thread woke up, if by more than one transmit interval. */
   #lateness(): number {
     const lateMs = systemClock.monotonic() - this.#plannedAt
-    for (const { session } of this.#table.entries()) {
+    for (const { session } of this.#table.values()) {
       const interval = session.transmitIntervalMs
       if (interval === 'never' || lateMs <= interval) continue
       this.#late++
@@ -120,7 +120,7 @@ class BfdLoop implements BfdEntryHost {
         if (arrival === undefined) break
         this.#receive(arrival)
       }
-    for (const entry of this.#table.entries()) if (entry.echo !== undefined) this.#drainEcho(entry)
+    for (const entry of this.#table.values()) if (entry.echo !== undefined) this.#drainEcho(entry)
   }
 
   #receive(arrival: Arrival): void {
@@ -150,10 +150,10 @@ class BfdLoop implements BfdEntryHost {
   }
 
   #tick(lateMs: number): void {
-    const isLate = [...this.#table.entries()].some(({ session }) => session.isLate(systemClock.monotonic()))
+    const isLate = [...this.#table.values()].some(({ session }) => session.isLate(systemClock.monotonic()))
     if (isLate) this.#drain() // unread packets may show that the peer is alive
     const now = systemClock.monotonic()
-    for (const entry of [...this.#table.entries()]) {
+    for (const entry of [...this.#table.values()]) {
       if (now >= entry.session.nextAt()) entry.session.tick(now, lateMs)
       if (now >= entry.endsAt) this.#forget(entry)
     }
@@ -161,7 +161,7 @@ class BfdLoop implements BfdEntryHost {
 
   #nextAt(): number {
     let next = Infinity
-    for (const { session, endsAt } of this.#table.entries()) next = Math.min(next, session.nextAt(), endsAt)
+    for (const { session, endsAt } of this.#table.values()) next = Math.min(next, session.nextAt(), endsAt)
     return next
   }
 
@@ -179,7 +179,7 @@ class BfdLoop implements BfdEntryHost {
 
   #add({ id, target, profile }: Extract<ToBfdWorker, { kind: 'add' }>): void {
     // The router would take the AdminDown packets of an ending session for those of the new one.
-    for (const old of [...this.#table.entries()])
+    for (const old of [...this.#table.values()])
       if (old.session.state === 'adminDown' && isSamePath(old.target, target)) this.#forget(old)
     const entry = new BfdEntry(id, this.#newDiscriminator(), target, profile, this)
     this.#byId.set(id, entry)
@@ -194,7 +194,7 @@ class BfdLoop implements BfdEntryHost {
   }
 
   #forget(entry: BfdEntry): void {
-    this.#table.delete(entry)
+    this.#table.delete(entry.session.discriminator)
     entry.close()
     this.#provide()
   }
@@ -208,14 +208,14 @@ class BfdLoop implements BfdEntryHost {
   }
 
   #provide(): void {
-    const complete = this.#receivers.provide([...this.#table.entries()].map(({ target }) => target))
+    const complete = this.#receivers.provide([...this.#table.values()].map(({ target }) => target))
     this.#retryAt = complete ? Infinity : systemClock.monotonic() + RETRY_MS
     this.rewatch()
   }
 
   #watched(): PollSet {
     if (this.#descriptors !== undefined) return this.#descriptors
-    const echoes = [...this.#table.entries()].flatMap(({ echo }) => (echo === undefined ? [] : [echo.fd]))
+    const echoes = [...this.#table.values()].flatMap(({ echo }) => (echo === undefined ? [] : [echo.fd]))
     this.#descriptors = new PollSet([this.#setup.wakeFd, ...this.#receivers.list().map(({ fd }) => fd), ...echoes])
     return this.#descriptors
   }
@@ -240,7 +240,7 @@ class BfdLoop implements BfdEntryHost {
       this.#leavesAt = now + LEAVE_MS
       for (const id of [...this.#byId.keys()]) this.#remove(id, now)
     }
-    return now >= this.#leavesAt || [...this.#table.entries()].length === 0
+    return now >= this.#leavesAt || this.#table.size === 0
   }
 
   #post(message: FromBfdWorker): void {
