@@ -58,6 +58,11 @@ export function isTransient(error: unknown): error is KubeError {
   return error instanceof KubeError && TRANSIENT.has(error.code)
 }
 
+/** For `catch`, where it does not matter that the object is gone. */
+export function ignoreNotFound(error: unknown): undefined {
+  if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
+}
+
 /** What the API server's message says is not permitted, such as `cannot update resource "services/status"`. */
 export function deniedActionIn(message: string): string | undefined {
   return /cannot \w+ resource "[^"]+"/.exec(message)?.[0]

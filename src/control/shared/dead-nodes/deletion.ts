@@ -10,9 +10,8 @@ import {
   type StatefulSetResource,
   statefulSets,
 } from '../../../api/index.ts'
-import type { Informer, KubeApi } from '../../../ports/index.ts'
+import { type Informer, ignoreNotFound, type KubeApi } from '../../../ports/index.ts'
 import type { KeepReason } from './endpoints.ts'
-import { ignoreNotFound } from './not-ready.ts'
 
 /** Undefined if the Pod can be marked safely. @throws KubeError */
 export async function deletionRiskOf(

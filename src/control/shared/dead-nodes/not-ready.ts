@@ -1,7 +1,7 @@
 /** Sets the condition Ready of a Pod to False, as Kubernetes' node controller does later. Kubelet sets it back. */
 import { type PodResource, pods } from '../../../api/index.ts'
 import { formatTimestamp } from '../../../core/kubernetes/timestamp.ts'
-import { type Clock, type KubeApi, KubeError } from '../../../ports/index.ts'
+import { type Clock, ignoreNotFound, type KubeApi } from '../../../ports/index.ts'
 import type { PodOnNode } from './endpoints.ts'
 
 const REASON = 'NodeUnreachable'
@@ -34,8 +34,4 @@ export function isMarked({ status }: PodResource): boolean {
 export async function readPod({ pod, node }: PodOnNode, kube: KubeApi): Promise<PodResource | undefined> {
   const found = await kube.get(pods, pod).catch(ignoreNotFound)
   return found?.metadata.uid === pod.uid && found.spec?.nodeName === node ? found : undefined
-}
-
-export function ignoreNotFound(error: unknown): undefined {
-  if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
 }

@@ -8,6 +8,7 @@ import type { OwnerReference } from '../../../core/kubernetes/object.ts'
 import {
   atNextEvent,
   type Clock,
+  ignoreNotFound,
   type KubeApi,
   KubeError,
   type Logger,
@@ -207,11 +208,7 @@ export class SessionStateWriter implements Task {
   }
 
   async #delete(key: string, { metadata: { name, namespace } }: BGPSessionStateResource): Promise<void> {
-    try {
-      await this.#options.kube.delete(bgpSessionStates, { name, namespace })
-    } catch (error) {
-      if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
-    }
+    await this.#options.kube.delete(bgpSessionStates, { name, namespace }).catch(ignoreNotFound)
     this.#existing?.delete(key)
     this.#writtenAt.delete(key)
     this.#confirmedAt.delete(key)

@@ -6,6 +6,7 @@ import {
   type Change,
   type Clock,
   type Informer,
+  ignoreNotFound,
   type KubeApi,
   KubeError,
   type Logger,
@@ -266,11 +267,7 @@ export class ServiceStatusController<State extends object> implements Task {
   async #deleteAll(service: string, objects: readonly ServiceStatusResource[]): Promise<void> {
     for (const { metadata } of objects) {
       const ref = { name: metadata.name, namespace: metadata.namespace }
-      try {
-        await this.#options.kube.delete(this.#kind.type, ref)
-      } catch (error) {
-        if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
-      }
+      await this.#options.kube.delete(this.#kind.type, ref).catch(ignoreNotFound)
       this.#existing.deleted(service, ref)
     }
   }
