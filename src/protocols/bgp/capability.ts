@@ -119,13 +119,10 @@ const CODECS: { readonly [K in Exclude<Kind, 'unknown'>]: Codec<K> } = {
       families: all(value, () => ({ ...restartFamily(value), staleSeconds: value.u8() * 0x10000 + value.u16() })),
     }),
     encode: ({ families }, value) => {
-      for (const { afi, safi, forwarding, staleSeconds } of families)
-        value
-          .u16(afi)
-          .u8(safi)
-          .u8(forwarding ? FORWARDING : 0)
-          .u8(staleSeconds >>> 16)
-          .u16(staleSeconds & 0xffff)
+      for (const { staleSeconds, ...family } of families) {
+        putRestartFamily(family, value)
+        value.u8(staleSeconds >>> 16).u16(staleSeconds & 0xffff)
+      }
     },
   },
   FQDN: {
@@ -158,11 +155,12 @@ function decodeGracefulRestart(value: Reader): GracefulRestart {
 function encodeGracefulRestart(capability: GracefulRestart, value: Writer): void {
   const { restarting, notification, seconds, families } = capability
   value.u16((restarting ? RESTARTING : 0) | (notification ? NOTIFICATION : 0) | Math.min(seconds, 0xfff))
-  for (const { afi, safi, forwarding } of families)
-    value
-      .u16(afi)
-      .u8(safi)
-      .u8(forwarding ? FORWARDING : 0)
+  for (const family of families) putRestartFamily(family, value)
+}
+
+function putRestartFamily({ afi, safi, forwarding }: AfiSafi & { forwarding: boolean }, value: Writer): void {
+  const flags = forwarding ? FORWARDING : 0
+  value.u16(afi).u8(safi).u8(flags)
 }
 
 function restartFamily(value: Reader): AfiSafi & { forwarding: boolean } {
@@ -206,11 +204,6 @@ export function encodeCapability(capability: Capability): Uint8Array {
   const value = new Writer()
   const code = capability.kind === 'unknown' ? capability.code : CODECS[capability.kind].code
   if (capability.kind === 'unknown') value.put(capability.value)
-  else encodeValue(capability.kind, capability, value)
+  else (CODECS[capability.kind] as Codec<Kind>).encode(capability, value)
   return new Writer().u8(code).u8(value.length).put(value.finish()).finish()
-}
-
-function encodeValue<K extends Exclude<Kind, 'unknown'>>(kind: K, capability: Of<K>, value: Writer): void {
-  const codec: Codec<K> = CODECS[kind]
-  codec.encode(capability, value)
 }

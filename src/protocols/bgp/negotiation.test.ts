@@ -218,9 +218,9 @@ test('the NOTIFICATION for a missing capability contains it', () => {
 })
 
 test('internal and external are known after OPEN', () => {
-  assert.equal(agree({ ...ours, remoteAs: 'internal' }, { ...open, ...asn(64500) }).internal, true)
-  assert.equal(agree({ ...ours, remoteAs: 'external' }, open).internal, false)
-  assert.equal(agree({ ...ours, remoteAs: 'external' }, { ...open, identifier: ours.identifier }).internal, false)
+  assert.equal(agree({ ...ours, remoteAs: 'internal' }, { ...open, ...asn(64500) }).wire.internal, true)
+  assert.equal(agree({ ...ours, remoteAs: 'external' }, open).wire.internal, false)
+  assert.equal(agree({ ...ours, remoteAs: 'external' }, { ...open, identifier: ours.identifier }).wire.internal, false)
 })
 
 function roles(...values: number[]): Partial<Open> {

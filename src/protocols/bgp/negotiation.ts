@@ -47,7 +47,6 @@ export interface Settings {
 export interface Agreed {
   readonly peerAsn: number
   readonly peerIdentifier: Address
-  readonly internal: boolean
   /** 0: no timers. */
   readonly holdMs: number
   readonly keepaliveMs: number
@@ -146,7 +145,6 @@ export function agree(settings: Settings, open: Open): Agreed {
   return {
     peerAsn,
     peerIdentifier: open.identifier,
-    internal,
     holdMs,
     keepaliveMs: keepaliveMs(holdMs, settings.keepaliveMs),
     peerHoldMs: 1000 * open.holdTime,

@@ -156,7 +156,7 @@ test('a router that does not read: little is queued, the session ends with 8/0, 
   // The rest does not depend on the size of the kernel's buffers.
   const { sent, desired } = session.status
   assert.ok(sent.update < 15_000, `${sent.update} of ${desired} messages were written to a full connection`)
-  session.replace(routes.slice(0, 500))
+  session.withdraw(routes.slice(500).map(one => one.prefix))
   setup.clock.advance(470_000)
   assert.deepEqual([session.status.state, session.status.sent.update], ['established', sent.update])
   setup.clock.advance(15_000)

@@ -106,7 +106,7 @@ export class PeerSession {
   }
 
   start(routes: readonly Route[]): void {
-    this.bgp.replace(routes)
+    this.bgp.announce(routes)
     this.bgp.start()
     this.#show()
     this.#unfollowLink = this.#dialWhenReady()

@@ -189,7 +189,7 @@ export function encodeAttributes(attributes: readonly Attribute[], writer: Write
     const value = new Writer()
     const { type, flags } = attribute.kind === 'unknown' ? attribute : CODECS[attribute.kind]
     if (attribute.kind === 'unknown') value.put(attribute.value)
-    else encodeValue(attribute.kind, attribute, value, wire)
+    else (CODECS[attribute.kind] as AttributeCodec<Attribute>).encode(attribute, value, wire)
     if (value.length > 255)
       writer
         .u8(flags | EXTENDED_LENGTH)
@@ -198,14 +198,4 @@ export function encodeAttributes(attributes: readonly Attribute[], writer: Write
     else writer.u8(flags).u8(type).u8(value.length)
     writer.put(value.finish())
   }
-}
-
-function encodeValue<K extends Exclude<AttributeKind, 'unknown'>>(
-  kind: K,
-  attribute: AttributeOf<K>,
-  value: Writer,
-  wire: Wire,
-): void {
-  const codec: AttributeCodec<AttributeOf<K>> = CODECS[kind]
-  codec.encode(attribute, value, wire)
 }

@@ -65,13 +65,9 @@ function badRefresh(type: number, body: Uint8Array): BgpError {
 /** The whole message with its header. The caller keeps it within the negotiated length. */
 export function encodeMessage(message: Message, wire: Wire = PLAIN_WIRE): Uint8Array {
   const body = new Writer(256)
-  encodeBody(message.kind, message, body, wire)
-  return withHeader(CODECS[message.kind].type, body.finish())
-}
-
-function encodeBody<K extends MessageKind>(kind: K, message: MessageOf<K>, body: Writer, wire: Wire): void {
-  const codec: MessageCodec<MessageOf<K>> = CODECS[kind]
+  const codec: MessageCodec<Message> = CODECS[message.kind]
   codec.encode(message, body, wire)
+  return withHeader(codec.type, body.finish())
 }
 
 function withHeader(type: number, body: Uint8Array): Uint8Array {

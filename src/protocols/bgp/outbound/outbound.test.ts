@@ -24,7 +24,7 @@ const agreedOn = (changed: Partial<Agreed> = {}): Agreed => ({
   ...changed,
 })
 const wire = agreedOn().wire
-const internal = agreedOn({ internal: true, wire: { ...wire, internal: true } })
+const internal = agreedOn({ wire: { ...wire, internal: true } })
 const twoByte = agreedOn({ wire: { ...wire, asnBytes: 2 } })
 
 function opened(agreed = agreedOn(), local = overIPv4, localAsn = 64500): Outbound {
@@ -264,9 +264,10 @@ test('a thousand withdrawals need two messages, with 814 and 186 prefixes', () =
 test('withdrawals come first, then one message for each set of attributes', () => {
   const outbound = opened()
   const marked = { communities: [community(64500, 1)] }
-  outbound.replace([route('10.0.0.1/32'), route('10.0.0.2/32'), route('10.0.0.3/32', marked)])
+  outbound.announce([route('10.0.0.1/32'), route('10.0.0.2/32'), route('10.0.0.3/32', marked)])
   drain(outbound)
-  outbound.replace([
+  outbound.withdraw([prefix('10.0.0.1/32')])
+  outbound.announce([
     route('10.0.0.2/32', marked),
     route('10.0.0.3/32', marked),
     route('10.0.0.4/32', { ...marked }),
@@ -285,9 +286,9 @@ test('withdrawals come first, then one message for each set of attributes', () =
 
 test('unchanged routes are not sent again', () => {
   const outbound = opened()
-  outbound.replace([route('10.0.0.1/32', { communities: [community(1, 2), community(1, 1)] })])
+  outbound.announce([route('10.0.0.1/32', { communities: [community(1, 2), community(1, 1)] })])
   drain(outbound)
-  outbound.replace([route('10.0.0.1/32', { communities: [community(1, 1), community(1, 2)] })])
+  outbound.announce([route('10.0.0.1/32', { communities: [community(1, 1), community(1, 2)] })])
   outbound.withdraw([prefix('10.0.0.1/32')])
   outbound.announce([route('10.0.0.1/32', { communities: [community(1, 1), community(1, 2)] })])
   assert.deepEqual(drain(outbound), [])

@@ -112,13 +112,6 @@ export class Outbound {
     }
   }
 
-  /** Replaces all routes. */
-  replace(routes: readonly Route[]): void {
-    const kept = new Set(routes.map(({ prefix }) => keyOf(prefix)))
-    this.withdraw([...this.routes()].filter(({ prefix }) => !kept.has(keyOf(prefix))).map(one => one.prefix))
-    this.announce(routes)
-  }
-
   /**
    * To be called when all routes from before a restart are announced again. Only then can End-of-RIB be sent, because
    * the peer then removes all others that it kept (RFC 4724 section 4.1).

@@ -286,7 +286,8 @@ test('a peer that stops reading needs no memory, and the session ends with 8/0',
   setup.clock.advance(10)
   const sent = session.status.sent.update
   assert.ok(sent >= 16 && sent < 20, `${sent} messages, then it waited`)
-  session.replace([route('10.0.0.0/8')])
+  session.withdraw(many.map(one => one.prefix))
+  session.announce([route('10.0.0.0/8')])
   setup.clock.advance(470_000)
   assert.equal(session.status.sent.update, sent)
   assert.equal(session.status.state, 'established')
@@ -305,7 +306,7 @@ test('a peer that reads again gets the current routes', async () => {
     })),
   )
   setup.clock.advance(10)
-  session.replace([])
+  session.withdraw(Array.from(session.desiredRoutes(), one => one.prefix))
   setup.streams.stall(THEIRS, false)
   setup.until(() => session.status.advertised === 0 && router.heard('update').length === session.status.sent.update)
   const table = new Set<string>()

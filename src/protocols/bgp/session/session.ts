@@ -98,12 +98,6 @@ export class Session extends Connections {
     if (this.#outbound.relocate(this.#options.localAddresses(stream.local))) this.#flushSoon()
   }
 
-  /** Replaces all routes to advertise. */
-  replace(routes: readonly Route[]): void {
-    this.#outbound.replace(routes)
-    this.#flushSoon()
-  }
-
   /** To be called when all routes from before a restart are announced again. Then End-of-RIB is sent. */
   complete(): void {
     this.#outbound.complete()
