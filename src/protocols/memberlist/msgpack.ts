@@ -9,20 +9,39 @@ import { PacketError } from './errors.ts'
 /** A decoded value. Strings and byte slices have the same encoding. */
 export type Packed = null | boolean | number | bigint | Uint8Array | Packed[] | Map<string, Packed>
 
-/** A field to write. `int` is Go's signed integer, `uint` its unsigned one. */
-export type Field =
-  | { readonly kind: 'text'; readonly value: string }
-  | { readonly kind: 'bytes'; readonly value: Uint8Array | undefined }
-  | { readonly kind: 'uint'; readonly value: number }
-  | { readonly kind: 'int'; readonly value: number }
-  | { readonly kind: 'bool'; readonly value: boolean }
+/** Writes the value of a field. */
+export type Field = (to: Writer) => void
 
-export const text = (value: string): Field => ({ kind: 'text', value })
+export const text = (value: string): Field => blob(encodeUtf8(value))
+
+export function bool(value: boolean): Field {
+  return to => to.u8(value ? 0xc3 : 0xc2)
+}
+
 /** Undefined is written as nil. */
-export const blob = (value: Uint8Array | undefined): Field => ({ kind: 'bytes', value })
-export const uint = (value: number): Field => ({ kind: 'uint', value })
-export const int = (value: number): Field => ({ kind: 'int', value })
-export const bool = (value: boolean): Field => ({ kind: 'bool', value })
+export function blob(bytes: Uint8Array | undefined): Field {
+  return to => {
+    if (bytes === undefined) return to.u8(0xc0)
+    if (bytes.length <= 31) return to.u8(0xa0 | bytes.length).put(bytes)
+    if (bytes.length <= 0xffff) return to.u8(0xda).u16(bytes.length).put(bytes)
+    return to.u8(0xdb).u32(bytes.length).put(bytes)
+  }
+}
+
+/** Go's unsigned integer. */
+export function uint(value: number): Field {
+  if (value <= 0x7f) return to => to.u8(value)
+  if (value <= 0xff) return to => to.u8(0xcc).u8(value)
+  if (value <= 0xffff) return to => to.u8(0xcd).u16(value)
+  return to => to.u8(0xce).u32(value)
+}
+
+/** Go's signed integer. Only for counts and states, which are never negative. */
+export function int(value: number): Field {
+  if (value <= 0x7f) return to => to.u8(value)
+  if (value <= 0x7fff) return to => to.u8(0xd1).u16(value)
+  return to => to.u8(0xd2).u32(value)
+}
 
 const MAX_DEPTH = 8
 const MAX_ELEMENTS = 1024
@@ -32,50 +51,10 @@ export function writeStruct(to: Writer, fields: Readonly<Record<string, Field | 
   const names = Object.keys(fields).filter(name => fields[name] !== undefined)
   to.u8(0x80 | names.length)
   for (const name of names.sort()) {
-    writeRaw(to, encodeUtf8(name))
-    writeField(to, fields[name]!)
+    text(name)(to)
+    fields[name]!(to)
   }
   return to
-}
-
-function writeField(to: Writer, field: Field): void {
-  if (field.kind === 'text') writeRaw(to, encodeUtf8(field.value))
-  else if (field.kind === 'bool') to.u8(field.value ? 0xc3 : 0xc2)
-  else if (field.kind === 'uint') writeUint(to, field.value)
-  else if (field.kind === 'int') writeInt(to, field.value)
-  else if (field.value === undefined) to.u8(0xc0)
-  else writeRaw(to, field.value)
-}
-
-function writeRaw(to: Writer, bytes: Uint8Array): void {
-  if (bytes.length <= 31) to.u8(0xa0 | bytes.length)
-  else if (bytes.length <= 0xffff) to.u8(0xda).u16(bytes.length)
-  else to.u8(0xdb).u32(bytes.length)
-  to.put(bytes)
-}
-
-function writeUint(to: Writer, value: number): void {
-  if (value <= 0x7f) to.u8(value)
-  else if (value <= 0xff) to.u8(0xcc).u8(value)
-  else if (value <= 0xffff) to.u8(0xcd).u16(value)
-  else to.u8(0xce).u32(value)
-}
-
-/** Only for counts and states, which are never negative. */
-function writeInt(to: Writer, value: number): void {
-  if (value <= 0x7f) to.u8(value)
-  else if (value <= 0x7fff) to.u8(0xd1).u16(value)
-  else to.u8(0xd2).u32(value)
-}
-
-/** Reads one value. @throws PacketError */
-function readValue(from: Reader): Packed {
-  try {
-    return readAny(from, 0)
-  } catch (error) {
-    if (error instanceof DecodeError) throw new PacketError('TRUNCATED', error.message)
-    throw error
-  }
 }
 
 function readAny(from: Reader, depth: number): Packed {
@@ -176,8 +155,14 @@ export class Fields {
     this.#map = value
   }
 
+  /** @throws PacketError */
   static read(from: Reader): Fields {
-    return new Fields(readValue(from))
+    try {
+      return new Fields(readAny(from, 0))
+    } catch (error) {
+      if (error instanceof DecodeError) throw new PacketError('TRUNCATED', error.message)
+      throw error
+    }
   }
 
   /** Invalid UTF-8 becomes U+FFFD, which is not valid in names. */

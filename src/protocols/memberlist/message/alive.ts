@@ -2,10 +2,14 @@ import { blob, type Field, type Fields, text, uint } from '../msgpack.ts'
 import { U16, U32 } from './kind.ts'
 
 /** A node is alive at this address. The message comes from the node itself and is passed on by others. */
-export interface Alive {
+export interface Alive extends NodeRecord {
   readonly kind: 'alive'
-  readonly incarnation: number
   readonly node: string
+}
+
+/** What a node says about itself. A push/pull has the same fields for each node. */
+export interface NodeRecord {
+  readonly incarnation: number
   /** 4 or 16 bytes. */
   readonly addr: Uint8Array
   /** 0 stands for the receiver's own port. */
@@ -15,17 +19,21 @@ export interface Alive {
   readonly vsn: Uint8Array
 }
 
-export function aliveFields({ incarnation, node, addr, port, meta, vsn }: Alive): Record<string, Field> {
-  const where = { Addr: blob(addr), Port: uint(port), Meta: blob(meta), Vsn: blob(vsn) }
-  return { Incarnation: uint(incarnation), Node: text(node), ...where }
+export const aliveFields = (alive: Alive): Record<string, Field> => ({ Node: text(alive.node), ...recordFields(alive) })
+export const readAlive = (fields: Fields): Alive => ({
+  kind: 'alive',
+  node: fields.text('Node'),
+  ...readRecord(fields),
+})
+
+export function recordFields({ incarnation, addr, port, meta, vsn }: NodeRecord): Record<string, Field> {
+  return { Incarnation: uint(incarnation), Addr: blob(addr), Port: uint(port), Meta: blob(meta), Vsn: blob(vsn) }
 }
 
-export function readAlive(fields: Fields): Alive {
+export function readRecord(fields: Fields): NodeRecord {
   const meta = fields.bytes('Meta')
   return {
-    kind: 'alive',
     incarnation: fields.uint('Incarnation', U32),
-    node: fields.text('Node'),
     addr: fields.bytes('Addr') ?? new Uint8Array(),
     port: fields.uint('Port', U16),
     ...(meta?.length ? { meta } : {}),

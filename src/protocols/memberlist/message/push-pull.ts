@@ -1,8 +1,8 @@
 import type { SpeakerLiveness } from '../../../ports/index.ts'
 import type { Reader, Writer } from '../../bytes/index.ts'
 import { PacketError } from '../errors.ts'
-import { blob, bool, Fields, int, text, uint, writeStruct } from '../msgpack.ts'
-import { U16, U32 } from './kind.ts'
+import { bool, Fields, int, text, writeStruct } from '../msgpack.ts'
+import { type NodeRecord, readRecord, recordFields } from './alive.ts'
 
 /** The full state of a node. */
 export interface PushPull {
@@ -11,14 +11,9 @@ export interface PushPull {
   readonly nodes: readonly NodeState[]
 }
 
-export interface NodeState {
+export interface NodeState extends NodeRecord {
   readonly name: string
-  readonly addr: Uint8Array
-  readonly port: number
-  readonly incarnation: number
-  readonly meta?: Uint8Array
   readonly state: SpeakerLiveness
-  readonly vsn: Uint8Array
 }
 
 /** The index of each is its number on the wire. */
@@ -30,16 +25,8 @@ const MAX_USER_STATE = 20 * 1024 * 1024
 
 export function writePushPull(to: Writer, { join, nodes }: PushPull): void {
   writeStruct(to, { Join: bool(join), Nodes: int(nodes.length), UserStateLen: int(0) })
-  for (const { name, addr, port, incarnation, meta, state, vsn } of nodes)
-    writeStruct(to, {
-      Addr: blob(addr),
-      Incarnation: uint(incarnation),
-      Meta: blob(meta),
-      Name: text(name),
-      Port: uint(port),
-      State: int(STATES.indexOf(state)),
-      Vsn: blob(vsn),
-    })
+  for (const node of nodes)
+    writeStruct(to, { Name: text(node.name), State: int(STATES.indexOf(node.state)), ...recordFields(node) })
 }
 
 /** Skips the state of other applications' delegates. */
@@ -57,14 +44,5 @@ export function readPushPull(from: Reader): PushPull {
 
 function readNode(from: Reader): NodeState {
   const fields = Fields.read(from)
-  const meta = fields.bytes('Meta')
-  return {
-    name: fields.text('Name'),
-    addr: fields.bytes('Addr') ?? new Uint8Array(),
-    port: fields.uint('Port', U16),
-    incarnation: fields.uint('Incarnation', U32),
-    ...(meta?.length ? { meta } : {}),
-    state: STATES[fields.uint('State', STATES.length - 1)]!,
-    vsn: fields.bytes('Vsn') ?? new Uint8Array(),
-  }
+  return { name: fields.text('Name'), ...readRecord(fields), state: STATES[fields.uint('State', STATES.length - 1)]! }
 }
