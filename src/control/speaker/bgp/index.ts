@@ -11,7 +11,7 @@ export { warnOfUnsentRoutes } from './not-sent.ts'
 export { causeIn } from './notified-cause.ts'
 
 export * from './protocol.ts'
-export { BgpReporter } from './reporter.ts'
+export { BgpReporter, type ReporterOptions } from './reporter.ts'
 export { Rib } from './rib.ts'
 export { type KnownRouters, LinkRouters, type Routers } from './routers.ts'
 export { peerStatusName, type SeenSession, SessionStateWriter } from './session-states.ts'

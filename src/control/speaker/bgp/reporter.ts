@@ -1,16 +1,25 @@
 /** The log lines and events about BGP sessions. They are the same whether the speaker, FRR or frr-k8s runs BGP. */
-import { bgpPeerOf, type Duplicates, duplicateText, gatewayOf, type Peer } from '../../../core/config/index.ts'
+import {
+  bgpPeerOf,
+  type Duplicates,
+  duplicatesAmong,
+  duplicateText,
+  gatewayOf,
+  type Peer,
+  routerOf,
+} from '../../../core/config/index.ts'
 import type { EventTarget, LogFields, Logger } from '../../../ports/index.ts'
 import type { PeerContext } from './peer-context.ts'
 import { peerText } from './settings.ts'
 
-type ReporterOptions = Pick<PeerContext, 'node' | 'namespace' | 'log' | 'recorder'>
+export type ReporterOptions = Pick<PeerContext, 'node' | 'namespace' | 'log' | 'recorder'>
 
 export class BgpReporter {
   readonly #options: ReporterOptions
   /** Names of the peers whose sessions `observed` last saw established. */
   readonly #established = new Set<string>()
   #duplicates: Duplicates = new Map()
+  #refusals: ReadonlyMap<string, string> = new Map()
 
   constructor(options: ReporterOptions) {
     this.#options = options
@@ -20,6 +29,22 @@ export class BgpReporter {
   refused({ name, endpoint }: Peer, error: string): void {
     const msg = 'failed to create BGP session'
     this.#options.log.error({ op: 'syncPeers', peer: peerText(endpoint), bgpPeer: bgpPeerOf(name), error, msg })
+  }
+
+  /** Why FRR gets no session with some of the peers, by their names. Reports what is new since the last call. */
+  refusalsAmong(peers: readonly Peer[], problemOf: (peer: Peer) => string | undefined): ReadonlyMap<string, string> {
+    const usable = peers.filter(peer => problemOf(peer) === undefined)
+    this.duplicates(duplicatesAmong(usable, routerOf))
+    const refusals = new Map<string, string>()
+    for (const peer of peers) {
+      const original = this.#duplicates.get(peer.name)
+      const why = problemOf(peer) ?? (original && `BGPPeer ${original} already has this neighbor`)
+      if (why === undefined) continue
+      refusals.set(peer.name, why)
+      if (this.#refusals.get(peer.name) !== why) this.refused(peer, why)
+    }
+    this.#refusals = refusals
+    return refusals
   }
 
   /** Takes all present duplicates, and writes an event for each new one. */

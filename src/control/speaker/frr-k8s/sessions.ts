@@ -4,26 +4,16 @@
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
 import { Listeners, Subscriptions } from '../../../core/collections/listeners.ts'
-import {
-  acceptsPrepend,
-  duplicatesAmong,
-  familiesOf,
-  frrTextFindings,
-  type Peer,
-  routerOf,
-  zoneOf,
-} from '../../../core/config/index.ts'
+import { acceptsPrepend, familiesOf, frrTextFindings, type Peer, zoneOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/kubernetes/object.ts'
 import { worded } from '../../../core/reasons/reason.ts'
 import {
   type Clock,
-  type EventRecorder,
   type EventTarget,
   type Informer,
   isTransient,
   type KubeApi,
-  type Logger,
   type Task,
 } from '../../../ports/index.ts'
 import {
@@ -41,6 +31,7 @@ import {
   OTHER_FAMILY,
   type Peers,
   peerText,
+  type ReporterOptions,
   type Routes,
   routeState,
 } from '../bgp/index.ts'
@@ -48,10 +39,7 @@ import type { FrrK8sReports } from './reports.ts'
 import { specOf } from './spec.ts'
 import { ConfigurationWriter, type Desired } from './writer.ts'
 
-export interface FrrK8sOptions {
-  readonly node: string
-  /** MetalLB's own namespace, where the BGPPeers are. */
-  readonly namespace: string
+export interface FrrK8sOptions extends ReporterOptions {
   /** Where frr-k8s reads its configurations and Secrets. */
   readonly frrNamespace: string
   /** Passes `passwordSecret` on by name even if frr-k8s reads Secrets of another namespace. */
@@ -61,9 +49,7 @@ export interface FrrK8sOptions {
   readonly configurations: Informer<FRRConfigurationResource>
   readonly reports: FrrK8sReports
   readonly kube: KubeApi
-  readonly recorder: EventRecorder
   readonly clock: Clock
-  readonly log: Logger
 }
 
 const SHUT_DOWN = "another FRRConfiguration shuts the neighbor down in the node's FRR"
@@ -99,12 +85,9 @@ export class FrrK8sSessions implements BgpBackend, Task {
   constructor(options: FrrK8sOptions) {
     this.#options = options
     this.#reporter = new BgpReporter(options)
-    const { node, frrNamespace, kube, configurations, clock, log } = options
+    const { node, frrNamespace } = options
     this.#writer = new ConfigurationWriter({
-      kube,
-      configurations,
-      clock,
-      log,
+      ...options,
       ref: { name: configurationName(node), namespace: frrNamespace },
       desired: () => this.#desired(),
       onDropped: fields => {
@@ -149,18 +132,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
 
   setPeers(config: Peers): void {
     this.#peers = config
-    const missing = new Map<string, string>()
-    const usable = config.peers.filter(peer => problemOf(peer) === undefined)
-    const duplicates = duplicatesAmong(usable, routerOf)
-    this.#reporter.duplicates(duplicates)
-    for (const peer of config.peers) {
-      const original = duplicates.get(peer.name)
-      const why = problemOf(peer) ?? (original && `BGPPeer ${original} already has this neighbor`)
-      if (why === undefined) continue
-      missing.set(peer.name, why)
-      if (this.#missing.get(peer.name) !== why) this.#reporter.refused(peer, why)
-    }
-    this.#missing = missing
+    this.#missing = this.#reporter.refusalsAmong(config.peers, problemOf)
     this.#reporter.keepOnly(config.peers)
     this.#writer.changed(true)
     this.#listeners.notify()

@@ -1,5 +1,6 @@
 /** The FRRConfiguration of a node: its peers, and which of them gets which routes. */
 import type { FRRConfigurationResource, FrrBfdProfile, FrrNeighbor, FrrRouter } from '../../../api/index.ts'
+import { groupBy } from '../../../core/collections/group-by.ts'
 import {
   acceptsPrepend,
   type BfdProfile,
@@ -25,44 +26,37 @@ export interface SpecOptions {
   readonly secretsByName: boolean
 }
 
-interface RouterParts extends Omit<FrrRouter, 'neighbors' | 'prefixes'> {
-  readonly neighbors: Map<string, FrrNeighbor>
-  /** Of all neighbors. */
-  readonly all: Set<string>
-}
-
 /** Fields with defaults are written out: otherwise the object that the API server returns would seem to differ. */
 export function specOf(config: Peers, routes: Routes, options: SpecOptions): FrrSpec {
-  const routers = new Map<string, RouterParts>()
-  for (const peer of config.peers) {
-    const { myAsn, routerId, vrf } = peer
-    const id = routerId && formatAddress(routerId)
-    const key = `${myAsn}@${id ?? ''}@${vrf ?? ''}`
-    const router = routers.getOrInsert(key, {
-      asn: myAsn,
-      ...(id && { id }),
-      ...(vrf && { vrf }),
-      neighbors: new Map(),
-      all: new Set(),
-    })
-    const advertised = [...routes.routesFor(peer.name)].filter(({ prefix }) => familiesOf(peer).includes(prefix.family))
-    for (const { prefix } of advertised) router.all.add(formatPrefix(prefix))
-    const { address, interface: name } = endpointOf(peer)
-    router.neighbors.set(`${peer.remoteAs}@${name ?? address}`, neighborOf(peer, advertised, options))
-  }
+  const keyOf = ({ myAsn, routerId, vrf = '' }: Peer) => `${myAsn}@${routerId ? formatAddress(routerId) : ''}@${vrf}`
+  const routers = inOrder(groupBy(config.peers, keyOf)).map(peers => routerOf(peers, routes, options))
   return {
     bgp: {
-      ...(routers.size > 0 && {
-        routers: inOrder(routers).map(({ neighbors, all, ...router }) => ({
-          ...router,
-          neighbors: inOrder(neighbors),
-          ...(all.size > 0 && { prefixes: [...all].sort() }),
-        })),
-      }),
+      ...(routers.length > 0 && { routers }),
       ...(config.bfdProfiles.length > 0 && { bfdProfiles: config.bfdProfiles.map(profileOf) }),
     },
     raw: {},
     nodeSelector: { matchLabels: { 'kubernetes.io/hostname': options.hostname } },
+  }
+}
+
+/** The peers have the same AS, router ID and VRF. */
+function routerOf(peers: readonly [Peer, ...Peer[]], routes: Routes, options: SpecOptions): FrrRouter {
+  const [{ myAsn, routerId, vrf }] = peers
+  const neighbors = new Map<string, FrrNeighbor>()
+  const prefixes = new Set<string>()
+  for (const peer of peers) {
+    const advertised = [...routes.routesFor(peer.name)].filter(({ prefix }) => familiesOf(peer).includes(prefix.family))
+    for (const { prefix } of advertised) prefixes.add(formatPrefix(prefix))
+    const { address, interface: name } = endpointOf(peer)
+    neighbors.set(`${peer.remoteAs}@${name ?? address}`, neighborOf(peer, advertised, options))
+  }
+  return {
+    asn: myAsn,
+    ...(routerId && { id: formatAddress(routerId) }),
+    ...(vrf && { vrf }),
+    neighbors: inOrder(neighbors),
+    ...(prefixes.size > 0 && { prefixes: [...prefixes].sort() }),
   }
 }
 

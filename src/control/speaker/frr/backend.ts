@@ -1,10 +1,17 @@
 /** METALLB_BGP_TYPE=frr: an FRR beside the speaker runs BGP. */
 import { Listeners } from '../../../core/collections/listeners.ts'
-import { duplicatesAmong, familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
+import { familiesOf, type Peer } from '../../../core/config/index.ts'
 import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
-import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../ports/index.ts'
+import type { Clock, FrrReloader, Timer } from '../../../ports/index.ts'
 import { type NeighborState, type SessionView, unsentFields } from '../../../speaker-api/index.ts'
-import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
+import {
+  type BgpBackend,
+  BgpReporter,
+  type Peers,
+  type ReporterOptions,
+  type Routes,
+  type SeenSession,
+} from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { neighborProblem } from './neighbor.ts'
 import {
@@ -24,18 +31,13 @@ import { FrrWriter } from './writer.ts'
 /** The reloader queries FRR for its sessions at most this often. */
 const LOOK_MS = 3000
 
-export interface FrrOptions {
-  readonly node: string
-  /** MetalLB's own namespace, for events. */
-  readonly namespace: string
+export interface FrrOptions extends ReporterOptions {
   readonly hostname: string
   /** As FRR names it. */
   readonly logLevel: string
   readonly debounceMs: number
   readonly reloader: FrrReloader
   readonly clock: Clock
-  readonly log: Logger
-  readonly recorder: EventRecorder
 }
 
 export class FrrBackend implements BgpBackend {
@@ -46,8 +48,9 @@ export class FrrBackend implements BgpBackend {
   readonly #listeners = new Listeners()
   /** The peers that FRR supports, by name. */
   #peers: ReadonlyMap<string, Peer> = new Map()
-  /** The others, with the reason. */
-  #missing: ReadonlyMap<string, { readonly peer: Peer; readonly why: string }> = new Map()
+  #others: readonly Peer[] = []
+  /** Why it does not support the others, by name. */
+  #missing: ReadonlyMap<string, string> = new Map()
   #settings: FrrSettings | undefined
   #sessions: FrrSessions = NO_SESSIONS
   #look: Timer | undefined
@@ -76,22 +79,11 @@ export class FrrBackend implements BgpBackend {
 
   setPeers({ peers, bfdProfiles, extras = '' }: Peers): void {
     const { hostname, logLevel } = this.#options
-    const before = this.#missing
-    const usable = peers.filter(peer => neighborProblem(peer) === undefined)
-    const duplicates = duplicatesAmong(usable, routerOf)
-    this.#reporter.duplicates(duplicates)
-    const taken = new Map<string, Peer>()
-    const missing = new Map<string, { peer: Peer; why: string }>()
-    for (const peer of peers) {
-      const original = duplicates.get(peer.name)
-      const why = neighborProblem(peer) ?? (original && `BGPPeer ${original} already has this neighbor`)
-      if (why === undefined) taken.set(peer.name, peer)
-      else missing.set(peer.name, { peer, why })
-      if (why !== undefined && before.get(peer.name)?.why !== why) this.#reporter.refused(peer, why)
-    }
-    this.#missing = missing
-    this.#peers = taken
-    this.#settings = { peers: [...taken.values()], bfdProfiles, extras, hostname, logLevel }
+    this.#missing = this.#reporter.refusalsAmong(peers, neighborProblem)
+    const taken = peers.filter(({ name }) => !this.#missing.has(name))
+    this.#others = peers.filter(({ name }) => this.#missing.has(name))
+    this.#peers = new Map(taken.map(peer => [peer.name, peer]))
+    this.#settings = { peers: taken, bfdProfiles, extras, hostname, logLevel }
     this.#reporter.keepOnly(this.#settings.peers)
     if (this.#complete) this.#writer.follow(this.#settings)
     this.#listeners.notify()
@@ -138,7 +130,7 @@ export class FrrBackend implements BgpBackend {
   view(name: string, prefixes: readonly string[]): SessionView {
     const peer = this.#peers.get(name)
     if (peer === undefined)
-      return { peer: name, state: 'idle', why: this.#missing.get(name)?.why, cause: 'notStarted', notSent: [] }
+      return { peer: name, state: 'idle', why: this.#missing.get(name), cause: 'notStarted', notSent: [] }
     const neighbor = neighborOf(this.#sessions, peer)
     const state = sessionState(neighbor)
     const why = this.#writer.refusal ?? neighbor?.lastResetDueTo
@@ -174,7 +166,7 @@ export class FrrBackend implements BgpBackend {
 
   *#everyPeer(): Iterable<[Peer, string | undefined]> {
     for (const peer of this.#peers.values()) yield [peer, undefined]
-    for (const { peer, why } of this.#missing.values()) yield [peer, why]
+    for (const peer of this.#others) yield [peer, this.#missing.get(peer.name)]
   }
 
   /** All answers of `whyNotSent` as one text. */
