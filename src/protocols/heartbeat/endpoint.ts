@@ -109,7 +109,7 @@ export class Endpoint {
 
   /** A reply may wait until just before the next `tick`. */
   receiveEchoReply(from: string): void {
-    this.#kernels.receiveReply(from, this.#peers.size)
+    this.#kernels.receiveReply(from, this.#peers.all.size)
     this.#pings.receiveReply(from)
   }
 

@@ -75,10 +75,6 @@ export class PeerTable {
     return this.#peers
   }
 
-  get size(): number {
-    return this.#peers.size
-  }
-
   /** The suspect and the dead peers, as long as their address is still theirs. */
   silent(): Peer[] {
     const silent = [...this.#watched.values()].filter(({ state }) => state === 'suspect' || state === 'dead')

@@ -27,7 +27,7 @@ import {
 } from './message/index.ts'
 import { Packets } from './packets.ts'
 import { PeerKeys } from './peer-keys.ts'
-import { type FailedProbe, Prober } from './prober.ts'
+import { Prober } from './prober.ts'
 import { Streams } from './streams.ts'
 import { incompatibility } from './versions.ts'
 
@@ -75,9 +75,9 @@ const PRINTABLE = /^[!-~]{1,253}$/
 export class Memberlist {
   /** A change applies from the next packet on. */
   keyring: Keyring | undefined
+  readonly prober: Prober
   readonly #options: MemberlistOptions
   readonly #members: Members
-  readonly #prober: Prober
   readonly #packets: Packets
   readonly #streams: Streams
   readonly #gossip: Gossip
@@ -118,7 +118,7 @@ export class Memberlist {
       envelope: () => this.#envelope,
       handle: (message, from, fromPort) => this.#handle(message, from, fromPort),
     })
-    this.#prober = new Prober({
+    this.prober = new Prober({
       ...options,
       timingOf,
       hasHeartbeat,
@@ -150,7 +150,7 @@ export class Memberlist {
   start(): void {
     this.#announce()
     this.#packets.start()
-    this.#prober.start()
+    this.prober.start()
     this.#gossip.start()
   }
 
@@ -185,7 +185,7 @@ export class Memberlist {
     this.#stopped = true
     this.#packets.stop()
     this.#gossip.stop()
-    this.#prober.stop()
+    this.prober.stop()
     this.#streams.stop()
     this.#members.stop()
   }
@@ -213,24 +213,11 @@ export class Memberlist {
     return this.#members.refutedMs
   }
 
-  failedProbes(): FailedProbe[] {
-    return this.#prober.failedProbes()
-  }
-
-  ping(node: string, onAnswer: () => void): void {
-    this.#prober.ping(node, onAnswer)
-  }
-
   /** Tells a dead member that it counts as dead. If it runs, it refutes that, and is a member again. */
   askToRefute(node: string): void {
     const member = this.#members.get(node)
     if (member?.state !== 'dead') return
     this.#packets.sendAlone(member, { kind: 'dead', node, incarnation: member.incarnation, from: this.#options.name })
-  }
-
-  /** Call it when `hasHeartbeat` may return something else. */
-  heartbeatsChanged(): void {
-    this.#prober.heartbeatsChanged()
   }
 
   /** Broadcasts the new meta. */
@@ -285,8 +272,8 @@ export class Memberlist {
     const { kind } = message
     if (kind === 'ping') this.#answerPing(message, from, port)
     else if (kind === 'indirectPing') this.#relayPing(message, from, port)
-    else if (kind === 'ack') this.#prober.ack(message.seqNo)
-    else if (kind === 'nack') this.#prober.nack(message.seqNo)
+    else if (kind === 'ack') this.prober.ack(message.seqNo)
+    else if (kind === 'nack') this.prober.nack(message.seqNo)
     else if (kind === 'alive') this.#members.alive(message)
     else if (kind === 'suspect') this.#members.suspect(message)
     else if (kind === 'dead') this.#members.dead(message)
@@ -297,7 +284,7 @@ export class Memberlist {
     const address = addressOf(request.target)
     const requester = returnPath(request, from, port)
     if (address === undefined || requester === undefined) return
-    this.#prober.relayPing(request, { address, port: request.port || this.#options.port }, requester)
+    this.prober.relayPing(request, { address, port: request.port || this.#options.port }, requester)
   }
 
   #answerPing(ping: Ping, from: string, port: number): void {

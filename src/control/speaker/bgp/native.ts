@@ -176,7 +176,8 @@ export class NativeSessions implements BgpBackend {
     if (session === undefined)
       return { peer, state: 'idle', why: this.#missing.get(peer)?.why, cause: 'notStarted', notSent: [] }
     const { state } = session.status
-    const { cause, notification, notifiedBy, flaps } = session
+    const { cause, notification, notifiedBy, report } = session
+    const { flaps } = report.history
     const lowTtl = bfdState(session.bfd, this.#context.liveness?.sessions() ?? [])?.session?.lowTtl
     const both = {
       ...(flaps && { flaps }),
@@ -184,7 +185,7 @@ export class NativeSessions implements BgpBackend {
       ...(lowTtl && { bfdLowTtl: lowTtl }),
     }
     const trouble = {
-      why: session.waitsFor ?? session.closedFor,
+      why: session.waitsFor ?? report.closedFor,
       cause,
       notification,
       ...(notifiedBy && { notifiedBy }),

@@ -10,7 +10,7 @@ import {
   type SessionStatus,
   type StopReason,
 } from '../../../protocols/bgp/index.ts'
-import type { BfdTest, RouterTest, SessionCause, SessionView } from '../../../speaker-api/index.ts'
+import type { BfdTest, RouterTest, SessionCause } from '../../../speaker-api/index.ts'
 import type { WatchedPeer } from './bfd-state.ts'
 import { isSame, needsOf, restartReasons, type SessionNeeds } from './changes.ts'
 import { interfaceOf, isOnLink, localAddresses, scopeOf } from './own-addresses.ts'
@@ -32,7 +32,7 @@ export class PeerSession {
   readonly bgp: Session
   /** Called when the established session begins or ceases to hold routes back. */
   readonly obstacleListeners = new Listeners()
-  readonly #report: SessionReport
+  readonly report: SessionReport
   readonly #restarting: boolean
   #peer: AddressedPeer
   readonly #watch: PeerWatch
@@ -47,7 +47,7 @@ export class PeerSession {
     this.#peer = peer
     this.#context = context
     this.#restarting = restarting
-    this.#report = new SessionReport(peer, context)
+    this.report = new SessionReport(peer, context)
     this.bgp = this.#make()
     this.#watch = new PeerWatch(context.liveness, profile, {
       found: () => this.bgp.livenessFound(),
@@ -63,23 +63,18 @@ export class PeerSession {
     return this.bgp.status
   }
 
-  /** Why the last attempt or session ended, as text. */
-  get closedFor(): string | undefined {
-    return this.#report.closedFor
-  }
-
   /** Why the session is not established, if that is known. */
   get cause(): SessionCause | undefined {
     if (this.#lost !== undefined) return 'notStarted'
-    return this.#missingSource === undefined ? this.#report.cause : 'sourceMissing'
+    return this.#missingSource === undefined ? this.report.cause : 'sourceMissing'
   }
 
   get notification(): string | undefined {
-    return this.waitsFor === undefined ? this.#report.refusal : undefined
+    return this.waitsFor === undefined ? this.report.refusal : undefined
   }
 
   get notifiedBy(): 'router' | 'node' | undefined {
-    return this.notification === undefined ? undefined : this.#report.notifiedBy
+    return this.notification === undefined ? undefined : this.report.notifiedBy
   }
 
   /** Undefined if the session cannot begin, and if only the router may open it. */
@@ -90,7 +85,7 @@ export class PeerSession {
     if (this.status.state === 'idle') await this.#tryNow()
     const ports = { ...this.#context, streams: this.#streams() }
     const test = await testRouter(name, this.#withSource(this.target), () => this.status.state, ports)
-    return { ...test, endedBy: this.#report.history.endedBy }
+    return { ...test, endedBy: this.report.history.endedBy }
   }
 
   /** Undefined unless BGP is up, and BFD neither is nor comes up meanwhile. */
@@ -99,10 +94,6 @@ export class PeerSession {
     if (target === undefined || state === 'up' || this.status.state !== 'established') return undefined
     const test = await testBfd(this.#peer.name, target, this.#context)
     return this.bfd?.state === 'up' ? undefined : test
-  }
-
-  get flaps(): SessionView['flaps'] {
-    return this.#report.history.flaps
   }
 
   start(routes: readonly Route[]): void {
@@ -117,7 +108,7 @@ export class PeerSession {
     this.bgp.stop(stopReason)
     this.#showing?.cancel()
     this.#unfollowLink()
-    this.#report.metrics.remove()
+    this.report.metrics.remove()
   }
 
   /** Applies the changes to the running session. Returns why it needs a new session instead; empty if it does not. */
@@ -128,7 +119,7 @@ export class PeerSession {
     const reasons = restartReasons(before, after, this.bgp.status)
     if (reasons.length > 0) return reasons
     this.#peer = peer
-    this.#report.changed(peer)
+    this.report.changed(peer)
     const refusal = isSame(before, after) ? undefined : this.bgp.reconfigure()
     if (refusal !== undefined) return [refusal]
     this.#watch.change(profile)
@@ -188,12 +179,12 @@ export class PeerSession {
   announce(routes: readonly Route[]): void {
     this.bgp.announce(routes)
     this.#logUnsent(routes)
-    this.#report.metrics.show(this.bgp.status)
+    this.report.metrics.show(this.bgp.status)
   }
 
   withdraw(prefixes: readonly Prefix[]): void {
     this.bgp.withdraw(prefixes)
-    this.#report.metrics.show(this.bgp.status)
+    this.report.metrics.show(this.bgp.status)
   }
 
   /** Undefined if the peer has no BFD profile. */
@@ -243,7 +234,7 @@ export class PeerSession {
     if (local !== undefined && interfaceOf(local.address, this.#interfaces()) !== undefined) this.bgp.relocate()
     // A path that works stays as it is: replacing its BFD session could hide a failure.
     if (this.bgp.status.state !== 'established' && this.bfd?.state !== 'up') this.#watchPeer()
-    this.#report.lookAt(this.bgp.status)
+    this.report.lookAt(this.bgp.status)
     this.#checkObstacles()
     this.#showing = this.#context.clock.after(SHOW_MS, () => this.#show())
   }
@@ -273,18 +264,18 @@ export class PeerSession {
       {
         established: agreed => this.#established(agreed),
         closed: (reason, established) => {
-          this.#report.closed(reason, established, this.bgp.status)
+          this.report.closed(reason, established, this.bgp.status)
           this.#checkObstacles()
         },
-        notified: (direction, notification) => this.#report.metrics.notifications.count(direction, notification),
-        advertised: () => this.#report.metrics.show(this.bgp.status),
-        faults: faults => this.#report.malformed(faults),
+        notified: (direction, notification) => this.report.metrics.notifications.count(direction, notification),
+        advertised: () => this.report.metrics.show(this.bgp.status),
+        faults: faults => this.report.malformed(faults),
       },
     )
   }
 
   #established(agreed: Agreed): void {
-    this.#report.established(agreed, this.bgp.status)
+    this.report.established(agreed, this.bgp.status)
     const { local } = this.bgp.status
     this.#dialledAt = local?.port === this.#context.listenAt?.port ? local?.address : undefined
     this.#watchPeer()
@@ -302,7 +293,7 @@ export class PeerSession {
       const why = this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : undefined
       if (why !== undefined) unsent.push({ prefix, why })
     }
-    this.#report.unsent(unsent)
+    this.report.unsent(unsent)
   }
 
   /** A link-local address is valid on one link only. */

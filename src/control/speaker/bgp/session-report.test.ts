@@ -8,10 +8,10 @@ test('the reason keeps a refused OPEN while the router accepts no connections af
   const router = await setup.router('192.0.2.1', { localAsn: 64999 })
   setup.setPeers(aBgpPeer())
   const session = setup.native.sessions.get('tor-a')!
-  setup.until(() => /64999/.test(session.closedFor ?? ''))
+  setup.until(() => /64999/.test(session.report.closedFor ?? ''))
   router.accept = () => undefined
   setup.until(() => session.status.lastClose?.reason.kind === 'transport')
-  assert.match(session.closedFor!, /^connection .*; before that: sent BGP notification .*64999/)
+  assert.match(session.report.closedFor!, /^connection .*; before that: sent BGP notification .*64999/)
   assert.deepEqual(causes(setup), ['badPeerAs', 'badPeerAs'])
 })
 
@@ -27,7 +27,7 @@ test('a refused connection is the cause until the session is established', async
   const setup = new BgpSetup()
   setup.setPeers(aBgpPeer())
   const session = setup.native.sessions.get('tor-a')!
-  setup.until(() => session.closedFor !== undefined)
+  setup.until(() => session.report.closedFor !== undefined)
   assert.deepEqual(causes(setup), ['connectionRefused', 'connectionRefused'])
   await setup.router('192.0.2.1')
   setup.until(() => session.status.state === 'established')

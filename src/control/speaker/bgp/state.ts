@@ -18,7 +18,7 @@ export function neighborState(
   liveness: readonly LivenessStatus[] = [],
   { withRoutes = true } = {},
 ): NeighborState {
-  const { peer, status } = session
+  const { peer, status, report } = session
   const bfd = bfdState(session.bfd, liveness)
   const { agreed, establishedAtMs, lastClose, local } = status
   return {
@@ -45,7 +45,7 @@ export function neighborState(
     ...(session.cause && { cause: session.cause }),
     ...(session.notification && { notification: session.notification, notifiedBy: session.notifiedBy }),
     ...(lastClose && {
-      lastClose: { reason: session.closedFor ?? describeClose(lastClose.reason), agoMs: nowMs - lastClose.atMs },
+      lastClose: { reason: report.closedFor ?? describeClose(lastClose.reason), agoMs: nowMs - lastClose.atMs },
     }),
     sent: status.sent,
     received: status.received,

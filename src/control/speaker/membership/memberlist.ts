@@ -191,11 +191,11 @@ export class MemberlistMembership implements Task {
   }
 
   failedProbes(): FailedProbe[] {
-    return this.#list?.failedProbes() ?? []
+    return this.#list?.prober.failedProbes() ?? []
   }
 
   ping(node: string, onAnswer: () => void): void {
-    this.#list?.ping(node, onAnswer)
+    this.#list?.prober.ping(node, onAnswer)
   }
 
   askToRefute(node: string): void {
@@ -246,7 +246,7 @@ export class MemberlistMembership implements Task {
 
   /** Call it when `evidenceOf` may return something else. */
   heartbeatsChanged(): void {
-    this.#list?.heartbeatsChanged()
+    this.#list?.prober.heartbeatsChanged()
   }
 
   /** Applies from the next packet on. */
