@@ -16,7 +16,7 @@ import {
   type NeighborExchange,
 } from '../../../speaker-api/index.ts'
 import { usedRanges } from '../../shared/cluster-use/index.ts'
-import { MAX_CONCURRENT_PROBES } from './limit.ts'
+import { Recordings } from './limit.ts'
 import type { ProbeOptions } from './options.ts'
 
 export interface CaptureOptions extends Pick<ProbeOptions, 'node' | 'clock' | 'interfaces' | 'membership'> {
@@ -38,31 +38,14 @@ const MAX_EXCHANGES = 32
 /** Of each protocol. The kernel's filter has an instruction for each, and its jumps reach 255 instructions. */
 const MAX_PORTS = 100
 
-/** The captures that run, by a name that the caller chooses. While there is none, no socket or timer exists. */
-export class Captures {
-  readonly #options: CaptureOptions
-  readonly #running = new Map<string, ServiceCapture>()
-
+export class Captures extends Recordings<CaptureSubject, ServiceCapture, void> {
   constructor(options: CaptureOptions) {
-    this.#options = options
-  }
-
-  /** False if too many run. @throws Error if the kernel refuses the capture */
-  start(id: string, subject: CaptureSubject): boolean {
-    if (this.#running.has(id)) return true
-    if (this.#running.size >= MAX_CONCURRENT_PROBES) return false
-    this.#running.set(id, new ServiceCapture(subject, this.#options, () => this.stop(id)))
-    return true
+    super((subject, expire) => new ServiceCapture(subject, options, expire))
   }
 
   /** Undefined if it does not run. */
   read(id: string): CaptureAnswer | undefined {
-    return this.#running.get(id)?.answer()
-  }
-
-  stop(id: string): void {
-    this.#running.get(id)?.close()
-    this.#running.delete(id)
+    return this.get(id)?.answer()
   }
 }
 

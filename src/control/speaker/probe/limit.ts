@@ -20,3 +20,31 @@ export class ProbeLimit<T> {
     return answer
   }
 }
+
+/** The captures or traces that run, by a name that the caller chooses. Without any, no socket or timer exists. */
+export class Recordings<Subject, Recording extends { close(): Result }, Result> {
+  readonly #open: (subject: Subject, expire: () => void) => Recording
+  readonly #running = new Map<string, Recording>()
+
+  constructor(open: (subject: Subject, expire: () => void) => Recording) {
+    this.#open = open
+  }
+
+  /** False if too many run. @throws Error if the kernel refuses to record */
+  start(id: string, subject: Subject): boolean {
+    if (!this.#running.has(id) && this.#running.size >= MAX_CONCURRENT_PROBES) return false
+    this.#running.getOrInsertComputed(id, () => this.#open(subject, () => this.stop(id)))
+    return true
+  }
+
+  get(id: string): Recording | undefined {
+    return this.#running.get(id)
+  }
+
+  /** Undefined if it does not run. */
+  stop(id: string): Result | undefined {
+    const recording = this.#running.get(id)
+    this.#running.delete(id)
+    return recording?.close()
+  }
+}

@@ -14,7 +14,7 @@ import type { NeighborRequest, PacketObservation, TraceAnswer } from '../../../s
 import type { DataPlaneSource } from '../../shared/data-plane/index.ts'
 import type { CaptureOptions } from './capture.ts'
 import { type Counters, countersOf, lossesSince } from './counters.ts'
-import { MAX_CONCURRENT_PROBES } from './limit.ts'
+import { Recordings } from './limit.ts'
 import { type Destinations, entryOf, type Kernel, obstacleTo } from './obstacle.ts'
 import type { ProbeSubject } from './options.ts'
 
@@ -40,32 +40,9 @@ const MAX_REQUESTS = 64
 /** Each costs a query to the kernel. */
 const MAX_ENDPOINTS = 64
 
-/** The traces that run, by a name that the caller chooses. While there is none, no socket or timer exists. */
-export class Traces {
-  readonly #options: TraceOptions
-  readonly #running = new Map<string, Trace>()
-
+export class Traces extends Recordings<TraceSubject, Trace, TraceAnswer> {
   constructor(options: TraceOptions) {
-    this.#options = options
-  }
-
-  /** False if too many run. @throws Error if the kernel refuses the trace */
-  start(id: string, subject: TraceSubject): boolean {
-    if (this.#running.has(id)) return true
-    if (this.#running.size >= MAX_CONCURRENT_PROBES) return false
-    this.#running.set(id, new Trace(subject, this.#options, () => this.stop(id)))
-    return true
-  }
-
-  get(id: string): Trace | undefined {
-    return this.#running.get(id)
-  }
-
-  /** Undefined if it does not run. */
-  stop(id: string): TraceAnswer | undefined {
-    const trace = this.#running.get(id)
-    this.#running.delete(id)
-    return trace?.close()
+    super((subject, expire) => new Trace(subject, options, expire))
   }
 }
 
