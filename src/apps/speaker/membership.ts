@@ -9,7 +9,7 @@ import {
   KeyChange,
   Majority,
   MemberlistMembership,
-  MemberlistMetrics,
+  memberlistMetricsTask,
   NeighborRefresh,
   OwnSubnets,
   RefusedPackets,
@@ -131,7 +131,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     if (heartbeats !== undefined) heartbeats.secrets = fresh
   }
   const reload = secrets.length > 0 && new KeyReload(directory, log, new KeyChange({ secrets, apply, clock, log }))
-  const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
+  const memberlistMetrics = memberlistMetricsTask(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
     membership,
     heartbeatPort,

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Listeners } from '../../../core/collections/listeners.ts'
 import { FakeClock } from '../../../testing/system/fake-clock.ts'
 import { FakeMetrics } from '../../../testing/system/fake-metrics.ts'
-import { type ListedMember, MemberlistMetrics } from './index.ts'
+import { type ListedMember, memberlistMetricsTask } from './index.ts'
 
 const member = (suspect: boolean): ListedMember => {
   const status = { joining: false, heartbeats: true, held: false, stable: false, interfaces: undefined }
@@ -15,7 +15,7 @@ test('members by state and the health score are updated every second', () => {
   const metrics = new FakeMetrics()
   const members = new Map<string, ListedMember>()
   const memberlist = { present: () => members, health: 0 }
-  const task = new MemberlistMetrics(memberlist, metrics, clock)
+  const task = memberlistMetricsTask(memberlist, metrics, clock)
   task.start()
   assert.deepEqual(series(), { alive: 0, suspect: 0, health: 0 })
   members.set('a', member(false)).set('b', member(true)).set('c', member(false))
@@ -35,7 +35,7 @@ test('members by state and the health score are updated every second', () => {
 test('if scrapes are reported, each one updates the series, and no timer runs', () => {
   const [clock, metrics, scrapes] = [new FakeClock(), new FakeMetrics(), new Listeners()]
   const memberlist = { present: () => new Map(), health: 0 }
-  new MemberlistMetrics(memberlist, metrics, clock, listener => scrapes.add(listener)).start()
+  memberlistMetricsTask(memberlist, metrics, clock, listener => scrapes.add(listener)).start()
   for (const health of [3, 1]) {
     memberlist.health = health
     scrapes.notify()

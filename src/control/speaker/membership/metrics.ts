@@ -1,48 +1,26 @@
 import type { Subscribe } from '../../../core/collections/listeners.ts'
-import {
-  atNextEvent,
-  type Clock,
-  type Gauge,
-  type Metrics,
-  SPEAKER_METRICS,
-  type Task,
-  type Timer,
-} from '../../../ports/index.ts'
+import { atNextEvent, type Clock, type Metrics, SPEAKER_METRICS, type Task, type Timer } from '../../../ports/index.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 
 /** Exports the state of memberlist as metrics. */
-export class MemberlistMetrics implements Task {
-  readonly name = 'memberlist metrics'
-  readonly #memberlist: Pick<MemberlistMembership, 'present' | 'health'>
-  readonly #clock: Clock
-  readonly #onScrape: Subscribe | undefined
-  readonly #members: Gauge
-  readonly #health: Gauge
-  #timer: Timer | undefined
+export function memberlistMetricsTask(
+  memberlist: Pick<MemberlistMembership, 'present' | 'health'>,
+  metrics: Metrics,
+  clock: Clock,
+  onScrape?: Subscribe,
+): Task {
+  const byState = metrics.gauge(SPEAKER_METRICS.members)
+  const health = metrics.gauge(SPEAKER_METRICS.healthScore)
+  let timer: Timer | undefined
 
-  constructor(
-    memberlist: Pick<MemberlistMembership, 'present' | 'health'>,
-    metrics: Metrics,
-    clock: Clock,
-    onScrape?: Subscribe,
-  ) {
-    this.#memberlist = memberlist
-    this.#clock = clock
-    this.#onScrape = onScrape
-    this.#members = metrics.gauge(SPEAKER_METRICS.members)
-    this.#health = metrics.gauge(SPEAKER_METRICS.healthScore)
-  }
-
-  start(): void {
-    const members = [...this.#memberlist.present().values()]
+  const show = (): void => {
+    const members = [...memberlist.present().values()]
     const suspect = members.filter(member => member.suspect).length
-    this.#members.set(members.length - suspect, { state: 'alive' })
-    this.#members.set(suspect, { state: 'suspect' })
-    this.#health.set(this.#memberlist.health)
-    this.#timer = atNextEvent(this.#onScrape, this.#clock, () => this.start())
+    byState.set(members.length - suspect, { state: 'alive' })
+    byState.set(suspect, { state: 'suspect' })
+    health.set(memberlist.health)
+    timer = atNextEvent(onScrape, clock, show)
   }
 
-  stop(): void {
-    this.#timer?.cancel()
-  }
+  return { name: 'memberlist metrics', start: show, stop: () => timer?.cancel() }
 }
