@@ -2,15 +2,8 @@
 import { DecodeError, Reader, Writer } from '../../bytes/index.ts'
 import { BgpError, type BgpErrorCode } from '../errors.ts'
 import type { Wire } from '../wire.ts'
-import {
-  type Aggregator,
-  type As4Aggregator,
-  type AtomicAggregate,
-  aggregator,
-  as4Aggregator,
-  atomicAggregate,
-} from './aggregator.ts'
 import { type As4Path, type AsPath, as4Path, asPath } from './as-path.ts'
+import { aggregator, as4Aggregator, atomicAggregate, clusterList, originatorId } from './checked-only.ts'
 import { type Communities, communities, type LargeCommunities, largeCommunities } from './communities.ts'
 import { type ExtendedCommunities, extendedCommunities } from './extended-communities.ts'
 import { type AttributeCodec, EXTENDED_LENGTH, type FaultApproach, OPTIONAL, OPTIONAL_TRANSITIVE } from './kind.ts'
@@ -19,7 +12,6 @@ import { type NextHop, nextHop } from './next-hop.ts'
 import { type OnlyToCustomer, onlyToCustomer } from './only-to-customer.ts'
 import { type Origin, origin } from './origin.ts'
 import { type LocalPref, localPref, type Med, med } from './preference.ts'
-import { type ClusterList, clusterList, type OriginatorId, originatorId } from './reflection.ts'
 
 export type { AsSegment } from './as-path.ts'
 export type { ExtendedCommunity } from './extended-communities.ts'
@@ -33,12 +25,7 @@ export type Attribute =
   | NextHop
   | Med
   | LocalPref
-  | AtomicAggregate
-  | Aggregator
-  | As4Aggregator
   | Communities
-  | OriginatorId
-  | ClusterList
   | MpReach
   | MpUnreach
   | ExtendedCommunities
@@ -46,7 +33,7 @@ export type Attribute =
   | OnlyToCustomer
   | UnknownAttribute
 
-/** An attribute of unknown type or address family, kept unchanged. */
+/** An attribute of unknown type or address family, or one that is only checked. It is kept unchanged. */
 export interface UnknownAttribute {
   readonly kind: 'unknown'
   readonly type: number
@@ -74,21 +61,17 @@ const CODECS: { readonly [K in Exclude<AttributeKind, 'unknown'>]: AttributeCode
   'next hop': nextHop,
   med,
   'local pref': localPref,
-  'atomic aggregate': atomicAggregate,
-  aggregator,
   communities,
-  'originator id': originatorId,
-  'cluster list': clusterList,
   'mp reach': mpReach,
   'mp unreach': mpUnreach,
   'extended communities': extendedCommunities,
   'as4 path': as4Path,
-  'as4 aggregator': as4Aggregator,
   'large communities': largeCommunities,
   'only to customer': onlyToCustomer,
 }
 
-const BY_TYPE = new Map(Object.values(CODECS).map(codec => [codec.type, codec]))
+const CHECKED_ONLY = [atomicAggregate, aggregator, as4Aggregator, originatorId, clusterList]
+const BY_TYPE = new Map([...Object.values(CODECS), ...CHECKED_ONLY].map(codec => [codec.type, codec]))
 
 /** Attributes that only a peer of our own AS may send (RFC 7606 sections 7.5, 7.9 and 7.10). */
 const INTERNAL_ONLY: ReadonlySet<number> = new Set([localPref.type, originatorId.type, clusterList.type])
@@ -155,7 +138,9 @@ function decodeAttribute(raw: Raw, wire: Wire, faults: UpdateFault[]): Attribute
   if ((raw.flags & OPTIONAL_TRANSITIVE) !== codec.flags)
     fault('treat as withdraw', 'ATTRIBUTE_FLAGS', `flags 0x${raw.flags.toString(16)}`) // RFC 7606 section 3 (c)
   try {
-    return codec.decode(raw.value, wire) ?? unknown(raw, faults)
+    if ('decode' in codec) return codec.decode(raw.value, wire) ?? unknown(raw, faults)
+    codec.check(raw.value, wire)
+    return unchanged(raw)
   } catch (error) {
     const { code, message } = asBgpError(error)
     if (codec.onFault === 'session reset') throw new BgpError(code, `attribute ${raw.type}: ${message}`)
@@ -170,11 +155,16 @@ function asBgpError(error: unknown): BgpError {
 }
 
 /** An unknown attribute must be optional (RFC 4271 section 6.3). We use no routes, so only the routes are ignored. */
-function unknown({ flags, type, value }: Raw, faults: UpdateFault[]): UnknownAttribute {
+function unknown(raw: Raw, faults: UpdateFault[]): UnknownAttribute {
+  const { flags, type } = raw
   if ((flags & OPTIONAL) === 0) {
     const message = `attribute ${type} is unknown, but not optional`
     faults.push({ approach: 'treat as withdraw', code: 'UNRECOGNIZED_WELL_KNOWN_ATTRIBUTE', type, message })
   }
+  return unchanged(raw)
+}
+
+function unchanged({ flags, type, value }: Raw): UnknownAttribute {
   return { kind: 'unknown', type, flags: flags & 0xe0, value: value.slice() }
 }
 

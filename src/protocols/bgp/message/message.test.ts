@@ -350,10 +350,10 @@ const cases: { name: string; message: Message; bytes: Uint8Array; wire?: Wire }[
         nextHop('192.0.2.10'),
         { kind: 'med', value: 7 },
         { kind: 'local pref', value: 0 },
-        { kind: 'atomic aggregate' },
-        { kind: 'aggregator', asn: 64500, identifier: ip('192.0.2.1') },
-        { kind: 'originator id', identifier: ip('192.0.2.2') },
-        { kind: 'cluster list', clusters: [ip('192.0.2.3'), ip('192.0.2.4')] },
+        { kind: 'unknown', type: 6, flags: 0x40, value: new Uint8Array() },
+        { kind: 'unknown', type: 7, flags: 0xc0, value: hex`0000fbf4 c0000201` },
+        { kind: 'unknown', type: 9, flags: 0x80, value: hex`c0000202` },
+        { kind: 'unknown', type: 10, flags: 0x80, value: hex`c0000203 c0000204` },
         {
           kind: 'extended communities',
           values: [
@@ -361,7 +361,7 @@ const cases: { name: string; message: Message; bytes: Uint8Array; wire?: Wire }[
             { kind: 'other', bytes: Uint8Array.of(0, 2, 0xfb, 0xf4, 0, 0, 0, 1) },
           ],
         },
-        { kind: 'as4 aggregator', asn: 4200000123, identifier: ip('192.0.2.1') },
+        { kind: 'unknown', type: 18, flags: 0xc0, value: hex`fa56ea7b c0000201` },
         { kind: 'only to customer', asn: 64500 },
         { kind: 'unknown', type: 14, flags: 0x80, value: hex`0001 80 00 00` },
         { kind: 'unknown', type: 99, flags: 0xe0, value: hex`01 02` },
