@@ -45,7 +45,7 @@ async function crashAgent(t: TestContext, name: string): Promise<Repair> {
 /** Kubelet doubles its pause after each crash of a container. A new Pod begins without one. */
 async function forgetCrashes(name: string): Promise<void> {
   await kubectl('delete', 'pods', '--selector=component=return-path', `--field-selector=spec.nodeName=${name}`)
-  await kubectl('rollout', 'status', 'daemonset/metallb-return-path')
+  await kubectl('rollout', 'status', 'daemonset/return-path')
   await untilConnectionsAreKept()
 }
 
@@ -130,7 +130,15 @@ describe('a hand-over with a second fault', () => {
     const service = `default/${watched.target.name}`
     const repair = await crashAgent(t, 'node2')
     const startedAt = Date.now()
-    const { stdout } = await metallbctl('move', 'service', service, '--to', 'node2', '--timeout', `${SETTLE_MS}ms`)
+    const { stdout } = await metallbctl(
+      'move',
+      'service',
+      service,
+      '--to',
+      'node2',
+      '--timeout',
+      `${SETTLE_MS / 1000}s`,
+    )
     assert.match(stdout, /waiting for the node agent on node2 to answer, because .* \(on node3\)/)
     assert.match(await mustRunMetallbctl('explain', 'service', service), /node2: Active, Waiting.*Active, Retaining/)
     assert.ok(watched.isAt(OWNER))
@@ -145,7 +153,7 @@ describe('a hand-over with a second fault', () => {
     await watched.connections.open()
     const repair = await crashAgent(t, OWNER)
     const startedAt = Date.now()
-    const { stdout } = await metallbctl('undrain', OWNER, '--timeout', `${SETTLE_MS}ms`)
+    const { stdout } = await metallbctl('undrain', OWNER, '--timeout', `${SETTLE_MS / 1000}s`)
     assert.match(stdout, /waiting for the node agent on node3 to answer/)
     await repair()
     expectSeamless(t, [await outcome(watched, OWNER, startedAt)])
