@@ -68,6 +68,8 @@ export interface Layer2Decision {
   readonly canServe: boolean
   /** Why this node, if it has the clients, keeps them although another node wins. Undefined if it does not. */
   readonly whyRetain: () => Reason | undefined
+  /** Whether nothing but the order of the election speaks against that node. */
+  readonly isFit: (node: string) => boolean
   /** The nodes that can serve the Service, also those that are passed over. */
   readonly candidates: ReadonlySet<string>
   readonly dependsOn: Dependency
@@ -190,7 +192,8 @@ export class Layer2Planner {
       hasOwner: election.candidates.size > 0,
       ownerAmong: wins ? undefined : this.#ownerAmong(election, better),
       canServe: eligibility.candidates.has(node) && !this.#state.minorities?.has(node),
-      whyRetain: () => (passedOver && passedOver.code !== 'electionLost' ? undefined : this.#whyRetain(node, election)),
+      whyRetain: () => (isFit(node, election) ? this.#whyRetain(node, election) : undefined),
+      isFit: other => isFit(other, election),
       candidates: eligibility.candidates,
       dependsOn: withheld.size > 0 || silentOwner ? 'all' : dependency,
       withheld,
@@ -283,8 +286,9 @@ export class Layer2Planner {
 
   #ownerAmong(election: GroupElection, better: Rank['better']): ReadonlySet<string> | undefined {
     const owner = this.#state.options.balanced ? this.#placedOwner(election) : (keptOwner(election) ?? onlyOf(better))
-    if (owner !== undefined) return setOfOne(owner, this.#state)
-    return election.candidates.size > 0 ? election.candidates : undefined
+    if (owner === undefined) return election.candidates.size > 0 ? election.candidates : undefined
+    // Any node may still have the address of a winner whose agent is silent.
+    return this.#state.reports?.get(owner)?.isAgentSilent ? this.#state.members : setOfOne(owner, this.#state)
   }
 
   #winsWithoutRecord(node: string, election: GroupElection, better: Rank['better'] = []): boolean {
@@ -390,6 +394,10 @@ export class Layer2Planner {
     for (const key of services) this.#elections.set(key, election)
     return election
   }
+}
+
+function isFit(node: string, { candidates, passedOver }: Choice): boolean {
+  return candidates.has(node) || passedOver.get(node)?.code === 'electionLost'
 }
 
 function onlyOf(nodes: readonly string[] | undefined): string | undefined {

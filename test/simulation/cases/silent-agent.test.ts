@@ -44,7 +44,7 @@ test("the addresses stay if the owner's own agent fails too", async () => {
 })
 
 const ENDS: [FaultKind, withinMs: number][] = [
-  ['node-drained', 800],
+  ['node-drained', 100],
   ['node-excluded', 100],
   ['speaker-killed', 1500],
   ['reboot', 1500],
@@ -62,6 +62,18 @@ test('the wait ends when the owner loses its endpoints', async () => {
   await trial.within(500, () => !trial.used.includes('node2'))
 })
 
+test('a second node with a silent agent does not take what the owner has retained for the first', async () => {
+  const trial = await Trial.start(3)
+  const undrains = ['node1', 'node2'].map(node => trial.fault('node-drained', [node]))
+  await trial.expectOwners(1000, 'node3')
+  for (const node of ['node1', 'node2']) trial.fault('agent-killed', [node])
+  await trial.world.run(1000)
+  for (const undrain of undrains) undrain()
+  await trial.world.run(1000)
+  trial.fault('node-drained', ['node1'])
+  await trial.expectNoMove(2 * HANDOVER_MS.answers)
+})
+
 test('a node whose agent reports a lasting problem takes its addresses at once', async () => {
   const trial = await Trial.start(2)
   const elected = trial.owners
@@ -74,6 +86,6 @@ test("a successor whose agent fails keeps the dead node's addresses", async () =
   const trial = await Trial.start(3)
   trial.fault('reboot', ['node1'])
   await trial.within(1000, () => trial.isAmong(['node2', 'node3']))
-  trial.fault('agent-killed', ['node2', 'node3'])
+  for (const node of ['node2', 'node3']) trial.fault('agent-killed', [node])
   await trial.expectNoMove(HANDOVER_MS.answers)
 })

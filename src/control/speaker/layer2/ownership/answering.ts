@@ -27,7 +27,7 @@ export function afterAnswering(before: Answering, event: Event, facts: Facts): S
     case 'query result':
       return afterQuery(state, event, facts)
     case 'link paused':
-      return { ...state, pausedOn: facts.pausedLinks, ownerAmong: undefined }
+      return { ...state, pausedOn: [...new Set(state.pausedOn).add(event.link)], ownerAmong: undefined }
     case 'link unanswered':
       return answerOn([event.link], state)
     case 'link resumed':

@@ -67,13 +67,13 @@ export class Ownership implements Task {
 
   /** Takes the result of an election, and returns the state of each address as it holds for the Service. */
   decide(service: string, addresses: readonly AnnouncedAs[], decision: Layer2Decision, isJoining: boolean): State[] {
-    const { announces, candidates, canServe, ownerAmong, whyRetain } = decision
+    const { announces, candidates, isFit, canServe, ownerAmong, whyRetain } = decision
     this.observer.hasSeenRecord ||= decision.hasRecord
     const chance = this.observer.hasSeenRecord ? chanceOf(decision) : 'none'
     // Most Services are another node's. They get no entry, unless a takeover may depend on their past.
     if (!announces && chance === 'none' && !this.#options.agent && this.entries.of(service).length === 0) return []
     const result: Won | Lost = announces
-      ? { kind: 'won', candidates, isJoining }
+      ? { kind: 'won', candidates, isFit, isJoining }
       : { kind: 'lost', canServe, ownerAmong, chance, whyRetain, waitsOutPause: decision.code === 'ownerMayBePausing' }
     return this.#decideAll(service, addresses, result)
   }

@@ -5,7 +5,7 @@
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { DURATIONS } from './durations.ts'
 import type { Event, Facts, QueryResult, Standby, State } from './state.ts'
-import { ASK_OWNER_PATIENTLY, answer, takeFrom, verifyWatches, whyRetain } from './transitions.ts'
+import { ASK_OWNER_PATIENTLY, answer, stillServing, takeFrom, verifyWatches, whyRetain } from './transitions.ts'
 
 const UNANSWERED: Reason = {
   code: 'apiServerLost',
@@ -18,7 +18,7 @@ export function afterStandby(state: Standby, event: Event, facts: Facts): State 
     case 'won': {
       if (handover?.hasClients) return answer('elected', facts)
       const ownerAmong = state.ownerAmong ?? (event.isJoining ? event.candidates : undefined)
-      return takeFrom(ownerAmong?.intersection(event.candidates), facts)
+      return takeFrom(ownerAmong && stillServing(ownerAmong, event, facts), facts)
     }
     case 'lost': {
       const reason = handover?.hasClients ? whyRetain(event, facts) : undefined

@@ -89,6 +89,8 @@ export interface Query {
 export interface Won {
   readonly kind: 'won'
   readonly candidates: ReadonlySet<string>
+  /** False for a candidate that is passed over, as when it is drained. */
+  readonly isFit?: (node: string) => boolean
   /** The speaker has started beside active ones, which have the address until now. */
   readonly isJoining: boolean
 }

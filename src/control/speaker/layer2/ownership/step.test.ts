@@ -47,6 +47,10 @@ const INPUTS: [RegExp, Input][] = [
     /^won(?: among (.+))?$/,
     (r, nodes = 'a b c') => r.send({ kind: 'won', candidates: setOf(nodes), isJoining: false }),
   ],
+  [
+    /^won while (\w) is drained$/,
+    (r, node) => r.send({ kind: 'won', candidates: setOf('a b c'), isFit: other => other !== node, isJoining: false }),
+  ],
   [/^won at the start$/, r => r.send({ kind: 'won', candidates: setOf('a b c'), isJoining: true })],
   [/^lost to (\w)$/, (r, node) => r.send(lost({ ownerAmong: setOf(node) }))],
   [/^lost by record, (\w+)$/, (r, chance) => r.send(lost({ ownerAmong: setOf('a'), chance: chance as Chance }))],

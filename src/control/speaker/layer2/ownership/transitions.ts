@@ -3,9 +3,9 @@ import { staysForAgent } from '../../../../core/announcement/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { HANDOVER_MS, type ScanMode } from '../../../../ports/index.ts'
 import { DURATIONS } from './durations.ts'
-import type { Answering, Doubt, Event, Facts, Lost, Query, State, Wait, Waiting, Yielded } from './state.ts'
+import type { Answering, Doubt, Event, Facts, Lost, Query, State, Wait, Waiting, Won, Yielded } from './state.ts'
 
-/** A frame may be lost, so a query without an answer is repeated. The more so, the less clients can be waiting. */
+/** A frame may be lost, so an unanswered query is repeated, unless clients are probably waiting already. */
 export const ASK_ONCE: ScanMode = { asks: 'all hosts', attempts: 1 }
 export const ASK_ANY_HOST: ScanMode = { asks: 'all hosts', attempts: 2 }
 export const ASK_OWNER: ScanMode = { asks: 'owners', attempts: 3 }
@@ -28,6 +28,12 @@ export function takeFrom(nodes: ReadonlySet<string> | undefined, facts: Facts): 
   return { at: 'waiting', reason: WAITING_FOR_AGENT, ownerAmong, wait: { request: facts.agent.nextRequest } }
 }
 
+/** The nodes that can answer during a wait. A drained one does so only for a moment, and not for a silent agent. */
+export function stillServing(nodes: ReadonlySet<string>, won: Won, { agent }: Facts): ReadonlySet<string> {
+  const candidates = nodes.intersection(won.candidates)
+  return agent.isSilent && won.isFit ? new Set([...candidates].filter(won.isFit)) : candidates
+}
+
 /** Only a node that keeps connections has any to protect from the winner's silent agent. */
 export function whyRetain(event: Lost, { keepsConnections, cutOffMs, nowMs }: Facts): Reason | undefined {
   return event.canServe && keepsConnections && nowMs - cutOffMs > HANDOVER_MS.answers ? event.whyRetain?.() : undefined
@@ -48,13 +54,13 @@ export function waitFor([owner]: readonly string[], wait: Wait, { node }: Facts)
  * Whether the agent has confirmed its rules, or the node that has the clients can no longer serve them. A node that has
  * fallen silent may only be late with its heartbeats. So it is asked for the address once.
  */
-export function isWaitOver({ wait, ownerAmong }: State, event: Event, { agent, members }: Facts): boolean {
+export function isWaitOver({ wait, ownerAmong }: State, event: Event, facts: Facts): boolean {
   if (wait === undefined) return false
   if (event.kind === 'speaker left' && ownerAmong?.has(event.speaker)) return !event.isSilent
   if (event.kind === 'query result' && event.query.mode === ASK_ONCE && event.outcome !== 'answered') return true
-  if (event.kind === 'won' && ownerAmong?.isDisjointFrom(event.candidates) && !members?.isDisjointFrom(ownerAmong))
-    return true
-  return agent.confirmed >= wait.request
+  const hasMember = ownerAmong !== undefined && !facts.members?.isDisjointFrom(ownerAmong)
+  if (event.kind === 'won' && hasMember && stillServing(ownerAmong, event, facts).size === 0) return true
+  return facts.agent.confirmed >= wait.request
 }
 
 /** The doubt ends once the watches have been reopened since it arose. Call it only if they have caught up. */
