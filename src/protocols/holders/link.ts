@@ -60,7 +60,7 @@ export class HolderLink {
   #claimsEnd = 0
   #requestsEnd = BURST_TICKS
   /** Up to this tick, there may be holders of which this node has not heard. */
-  #listeningEnd = 0
+  #listeningEnd = ANSWER_TICKS
   #areClaimsDue = true
   #wasAsked = false
   #unheardRounds = 0

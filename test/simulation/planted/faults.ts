@@ -42,7 +42,7 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     file: 'control/speaker/layer2/ownership/answering.ts',
     change: ['if (!nodesKeeping?.size)', 'if (true)'],
     breaks: 'connections-kept',
-    during: ['node-hangs'],
+    during: ['node-hangs', 'link-down'],
     option: 'keepConnections',
   },
   {

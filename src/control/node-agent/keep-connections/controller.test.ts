@@ -21,8 +21,8 @@ const LINK = {
   addresses: [{ address: parseAddress('192.0.2.1'), length: 24 }],
 }
 
-/** An agent that has run for 20 s, and whose calls until then are forgotten. It hears its own broadcasts. */
-async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
+/** It hears its own broadcasts. */
+function newAgent(dataPlane: object = { kind: 'netfilter' }) {
   const clock = new FakeClock()
   const events = new Listeners<PassingEvent>()
   const commits = new Listeners()
@@ -32,7 +32,7 @@ async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
     watch: (listener: (event: PassingEvent) => void) => events.add(listener),
     isIntact: () => true,
     onRulesetChange: (listener: () => void) => commits.add(listener),
-    leasedRoutes: () => undefined,
+    leasedRoutes: (): object[] | undefined => undefined,
     changeHeld: () => {},
     connections: async function* () {},
     testOutput: () => {},
@@ -69,14 +69,21 @@ async function idleAgent(dataPlane: object = { kind: 'netfilter' }) {
     metrics: { gauge: () => ({ set: () => {} }) },
     problems,
   } as never)
+  const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
+  return { agent, clock, kernel, kube, events, commits, arrivals, interfaces, verdictChanges, problems, sent, hasSent }
+}
+
+/** An agent that has run for 20 s, and whose calls until then are forgotten. */
+async function idleAgent(dataPlane?: object) {
+  const setup = newAgent(dataPlane)
+  const { agent, clock, kernel, sent } = setup
   agent.start()
   await clock.advanceAsync(21_000, 250)
   assert.equal(agent.ready(), true)
   kernel.install.mock.resetCalls()
   kernel.held.mock.resetCalls()
   sent.length = 0
-  const hasSent = (type: MessageType) => sent.some(message => message.subarray(0, 4).join() === headerOf(type).join())
-  return { agent, clock, kernel, kube, events, commits, arrivals, interfaces, verdictChanges, problems, sent, hasSent }
+  return setup
 }
 
 test('an idle agent wakes only to renew its lease, and writes no rule and decodes no set', async () => {
@@ -203,6 +210,19 @@ test('after a return, the agent asks for claims, and confirms its rules after th
   await clock.advanceAsync(400, 50)
   assert.equal(confirmed.mock.callCount(), 1)
 })
+
+for (const leasedRoutes of [undefined, []])
+  test(`an agent that starts ${leasedRoutes ? 'with' : 'without'} rules listens before it confirms`, async () => {
+    const { agent, clock, kernel } = newAgent()
+    const confirmed = mock.fn(() => agent.ready())
+    kernel.leasedRoutes = () => leasedRoutes
+    agent.start()
+    void agent.updateRules('return').then(confirmed)
+    await clock.advanceAsync(1100, 50)
+    assert.equal(confirmed.mock.callCount(), 0)
+    await clock.advanceAsync(1400, 50)
+    assert.equal(confirmed.mock.calls[0]?.result, true)
+  })
 
 test('a move waits for the answers too if the agent has just seen a link return', async () => {
   const idle = await idleAgent()
