@@ -2,7 +2,7 @@
 
 import { trimHeap } from '../../adapters/linux/index.ts'
 import { removeUnknownTables } from '../../adapters/linux/nftables/index.ts'
-import { AGENT_PROBLEMS_PATH, LOAD_BALANCERS, nodes, services } from '../../api/index.ts'
+import { AGENT_PROBLEMS_PATH, AGENT_RULES_PATH, LOAD_BALANCERS, nodes, services } from '../../api/index.ts'
 import { type FeatureOptions, NodeProblems, RuleRemoval } from '../../control/node-agent/index.ts'
 import { Listeners } from '../../core/collections/listeners.ts'
 import { type Composition, checkPort, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
@@ -62,9 +62,11 @@ async function compose(platform: Platform<NodeAgentFlags>): Promise<Composition>
   }
   const removal = new RuleRemoval({ ...shared, pod: { namespace, name: platform.pod.name }, kube, kernel: { remove } })
   const problems = async () => asJson(reports.flatMap(({ current }) => current))
+  // An agent that cannot keep connections has no rules for the speaker to wait for.
+  const routes = { [AGENT_PROBLEMS_PATH]: problems, [AGENT_RULES_PATH]: async () => ({ body: 'ok' }) }
   return {
     tasks: [removal, dataPlane, ...parts.flatMap(({ tasks }) => tasks)],
-    probeRoutes: Object.assign({ [AGENT_PROBLEMS_PATH]: problems }, ...parts.map(({ probeRoutes }) => probeRoutes)),
+    probeRoutes: Object.assign(routes, ...parts.map(({ probeRoutes }) => probeRoutes)),
   }
 }
 

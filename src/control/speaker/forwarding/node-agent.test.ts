@@ -36,15 +36,15 @@ test('calls share a request until it is sent, and a later one is not confirmed b
   agent.request('move')
   await answer({ status: 200, body: 'ok' })
   assert.deepEqual([paths, agent.confirmed], [['/rules?after=return', '/rules?after=move'], later - 1])
-  await answer({ status: 404, body: '' })
+  await answer({ status: 200, body: 'ok' })
   assert.deepEqual([agent.confirmed, agent.isSilent], [later, false])
 })
 
-test('a refusal confirms nothing, is logged once, and is tried again until the agent answers', async () => {
+test('a dead or starting agent confirms nothing, is logged once, and is asked again until it answers', async () => {
   const { agent, clock, log, paths, published, answer } = open()
   agent.request('move')
-  for (const _ of [1, 2]) {
-    await answer(REFUSED)
+  for (const result of [REFUSED, { status: 404, body: '' }]) {
+    await answer(result)
     assert.deepEqual([agent.confirmed, agent.isSilent], [0, true])
     await clock.advanceAsync(1000)
   }

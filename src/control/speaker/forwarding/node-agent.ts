@@ -28,7 +28,7 @@ export class NodeAgent implements Task {
   nextRequest = 1
   /** The last request that the agent has answered. An agent with a lasting problem answers at once. */
   confirmed = 0
-  /** The last request was refused, or has timed out. */
+  /** The last request has failed or timed out. */
   isSilent = false
   readonly changes = new Listeners()
   readonly #options: NodeAgentOptions
@@ -63,9 +63,11 @@ export class NodeAgent implements Task {
     this.#retry?.cancel()
     const result = await get(path, { timeoutMs: TIMEOUT_MS })
     if (this.#isStopped) return
-    const isSilent = 'error' in result
+    // An agent that is starting has its port open, but knows no path yet.
+    const isSilent = 'error' in result || result.status !== 200
+    const error = 'error' in result ? result.error : `status ${result.status}`
     const msg = 'the node agent does not answer, so this node takes no address from an owner that keeps connections'
-    if (isSilent && !this.isSilent) log.warn({ event: 'nodeAgentSilent', error: result.error, msg })
+    if (isSilent && !this.isSilent) log.warn({ event: 'nodeAgentSilent', error, msg })
     if (isSilent) this.#retry = clock.after(RETRY_MS, () => this.request('return'))
     else this.confirmed = request
     this.isSilent = isSilent
