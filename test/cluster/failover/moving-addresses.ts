@@ -73,7 +73,7 @@ class Connections {
 
 /** Creates a Service for each of so many events. */
 export async function install(events: number): Promise<void> {
-  unused.push(...Array.from({ length: events }, (_, i) => targetOf(100 + i)))
+  unused.push(...Array.from({ length: events + 1 }, (_, i) => targetOf(100 + i)))
   await emptyCluster()
   await applyComponent('high-availability')
   const pool = layer2Yaml('lan', ['192.168.10.100-192.168.10.201', 'fd00:192:168:10::100/120'])
@@ -81,6 +81,15 @@ export async function install(events: number): Promise<void> {
   await configure(unused.map(tcpService).join('') + UDP_SERVICE)
   await kubectl('rollout', 'status', '--namespace=default', 'daemonset/echo')
   await untilConnectionsAreKept()
+  // kube-proxy refuses connections until it has written the rules, which it does last for this Service.
+  const { ipv4, ipv6 } = unused.pop()!
+  for (const address of [ipv4, ipv6]) await waitFor(() => echoes(address), `${address} to echo`)
+}
+
+async function echoes(address: string): Promise<boolean> {
+  const { socket, state } = hold(address, 50)
+  await waitFor(() => state.confirmedAt > 0 || state.error, 'the first echo').finally(() => socket.destroy())
+  return state.confirmedAt > 0
 }
 
 /** The next Service is watched by ARP, and has connections through the owner. */

@@ -13,6 +13,8 @@ export interface PlantedFault {
   /** To save time, only the seeds with one of these faults run, and only those with this option. */
   readonly during: readonly FaultKind[]
   readonly option?: keyof Setup
+  /** CI's sample of the hand-overs whose names begin so runs before the seeds. */
+  readonly handovers?: string
 }
 
 export const PLANTED_FAULTS: readonly PlantedFault[] = [
@@ -42,8 +44,9 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
     file: 'control/speaker/layer2/ownership/answering.ts',
     change: ['if (!nodesKeeping?.size)', 'if (true)'],
     breaks: 'connections-kept',
-    during: ['node-hangs', 'link-down'],
+    during: ['node-hangs'],
     option: 'keepConnections',
+    handovers: 'pause/frozen-agent/new',
   },
   {
     name: 'a node stops answering before the one that has returned begins',

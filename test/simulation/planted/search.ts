@@ -6,7 +6,8 @@ import type { Scenario } from '../scenario.ts'
 import { type PlantedFault, plantedSource, urlOf } from './faults.ts'
 
 export interface Finding {
-  readonly scenario: Scenario
+  /** Absent if a hand-over has found it. */
+  readonly scenario?: Scenario
   readonly problem: string
 }
 
@@ -18,11 +19,19 @@ registerHooks({
 // A static import would load the product before the hook is there.
 const { FIXED_SEEDS, scenarioOf } = await import('../seeds.ts')
 const { PAIRS } = await import('../pairs.ts')
+const { selectCombinations } = await import('../handovers/combinations.ts')
+const { problemsOf } = await import('../handovers/judge.ts')
+const { play } = await import('../handovers/play.ts')
 const { simulate } = await import('../simulate.ts')
 
 parentPort!.postMessage(await search())
 
 async function search(): Promise<Finding | undefined> {
+  const handovers = selectCombinations('sample').filter(({ name }) => name.startsWith(`${fault.handovers}/`))
+  for (const handover of handovers) {
+    const [problem] = problemsOf(handover, await play(handover))
+    if (problem !== undefined) return { problem: `--handovers ${handover.name}: ${problem}` }
+  }
   const scenarios = [...FIXED_SEEDS.ci.map(scenarioOf), ...PAIRS.values()]
     .filter(({ schedule }) => schedule.some(({ kind }) => fault.during.includes(kind)))
     .filter(({ setup }) => fault.option === undefined || setup[fault.option])
