@@ -26,10 +26,10 @@ test('the addresses stay until the agent works, and both speakers say why', asyn
   const { trial, elected, restartAgent } = await retained()
   const verdicts = trial.nodes.map(node => verdictOn(trial, node))
   assert.deepEqual(
-    verdicts.map(({ role, whyRole, layer2 }) => [role, whyRole?.code, layer2.announces]),
+    verdicts.map(({ role, whyRole, layer2 }) => [role, whyRole?.code, layer2.announces, layer2.interfaces]),
     [
-      ['Waiting', 'nodeAgentSilent', false],
-      ['Retaining', 'nodeAgentSilent', true],
+      ['Waiting', 'nodeAgentSilent', false, []],
+      ['Retaining', 'nodeAgentSilent', true, 'all'],
     ],
   )
   restartAgent()

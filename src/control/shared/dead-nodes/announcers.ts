@@ -7,7 +7,7 @@ export interface Announcer {
   readonly protocol: 'layer2' | 'bgp'
 }
 
-/** By the key of a Service. It leaves out the nodes that attract no traffic. */
+/** By the key of a Service. It leaves out the nodes that attract no traffic, or only for now. */
 export function announcersByService(
   layer2: readonly ServiceL2StatusResource[],
   bgp: readonly ServiceBGPStatusResource[],

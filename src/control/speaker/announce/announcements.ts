@@ -97,6 +97,12 @@ export class Announcements {
     return addresses.flatMap(({ failure }) => failure ?? [])
   }
 
+  /** Those that the advertisements select for a Service that is announced by layer 2, sorted. */
+  interfacesOf(service: string): string[] | 'all' {
+    const interfaces = this.#currentOf('layer2', service)?.addresses[0]?.interfaces ?? []
+    return interfaces === 'all' ? interfaces : [...interfaces].sort()
+  }
+
   roleOf(service: string): Role | undefined {
     return this.#decidedBy('layer2')?.protocol.roleOf?.(service)
   }

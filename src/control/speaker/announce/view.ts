@@ -61,7 +61,7 @@ export function verdictOf(
   const role = announcements.roleOf(service.key)
   const clients = announcements.clientsOf(service.key)
   return {
-    layer2: withFailures(withRole(layer2, role), failures),
+    layer2: withFailures(withRole(layer2, role, announcements.interfacesOf(service.key)), failures),
     bgp,
     role: role?.name,
     whyRole: role?.reason,
@@ -71,9 +71,13 @@ export function verdictOf(
 }
 
 /** A node can answer although it has lost the election. */
-function withRole(elected: NodeExplanation, role: Role | undefined): NodeExplanation {
+function withRole(
+  elected: NodeExplanation,
+  role: Role | undefined,
+  interfaces: NodeExplanation['interfaces'],
+): NodeExplanation {
   if (elected.announces || role?.reason === undefined || !['Owner', 'Retaining'].includes(role.name)) return elected
-  return { ...elected, announces: true, reasons: [role.reason] }
+  return { ...elected, announces: true, interfaces, reasons: [role.reason] }
 }
 
 /** An elected node without a usable interface does not announce. */
