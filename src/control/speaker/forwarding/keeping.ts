@@ -4,7 +4,7 @@
  */
 import { AGENT_KEEPING_HOLD_MS, AGENT_KEEPING_PATH, type AgentKeeping, parseAgentKeeping } from '../../../api/index.ts'
 import type { Clock, HealthPublisher, Logger, Task } from '../../../ports/index.ts'
-import type { LocalGet } from '../../shared/data-plane/index.ts'
+import { isRefused, type LocalGet } from '../../shared/data-plane/index.ts'
 import { pollingTask } from '../../shared/polling.ts'
 import type { NodeAgent } from './node-agent.ts'
 
@@ -32,8 +32,11 @@ export function keepingCheck({ port, get, agent, membership, clock, log }: Keepi
   const read = async () => {
     const path = `${AGENT_KEEPING_PATH}?known=${known?.keepsConnections ?? ''}`
     const result = await get(path, { timeoutMs: AGENT_KEEPING_HOLD_MS + FIRST_PAUSE_MS })
-    if ('error' in result && !agent.isSilent) agent.request('move')
-    return 'body' in result ? parseAgentKeeping(result.body) : undefined
+    if ('body' in result) return parseAgentKeeping(result.body)
+    if (agent.isSilent) return undefined
+    // The agent may only be late on a busy node. If it is silent, that counts before what it has said last.
+    agent.request('move')
+    return isRefused(result) ? undefined : known
   }
   const handle = (answer: AgentKeeping = withoutAgent) => {
     const { keepsConnections, message: msg } = answer

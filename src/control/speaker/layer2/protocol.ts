@@ -135,7 +135,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   setBalancer(service: string, announcement: Announcement): void {
     this.#options.ownership.announced(service, announcement.addresses)
     this.#announced.set(service, announcement)
-    this.#options.ownership.isTableOutdated = true
+    this.#options.ownership.outdateTable()
   }
 
   /** Listeners are called only after the commit, so that writing status objects does not delay clients. */
@@ -147,7 +147,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   deleteBalancer(service: string): void {
     this.#options.clients.sendInPass(service, { kind: 'withdrawn' }, false)
     if (!this.#announced.delete(service)) return
-    this.#options.ownership.isTableOutdated = true
+    this.#options.ownership.outdateTable()
     this.#listeners.notify(service)
   }
 
@@ -156,24 +156,18 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 
   async commit(): Promise<void> {
-    if (this.#options.ownership.isTableOutdated) await this.#updateResponder()
+    await this.#options.ownership.commit(() => this.#updateResponder())
     this.#options.gratuitous.tableUpdated(this.#members)
     this.#options.clients.report.flush()
   }
 
   async #updateResponder(): Promise<void> {
     const { responder, elections, ownership } = this.#options
-    this.#options.ownership.isTableOutdated = false
-    try {
-      const table = this.#table()
-      const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
-      const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
-      await responder.update(table, previousOwners, ownership.handedOver())
-      elections.watchOwnersOf(this.announcedServices())
-    } catch (error) {
-      this.#options.ownership.isTableOutdated = true
-      throw error
-    }
+    const table = this.#table()
+    const owners = new Set(table.flatMap(({ previousOwners }) => previousOwners ?? []))
+    const previousOwners = [...owners].map(node => ({ node, addresses: this.#nodes.get(node)?.addresses ?? [] }))
+    await responder.update(table, previousOwners, ownership.handedOver())
+    elections.watchOwnersOf(this.announcedServices())
   }
 
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */

@@ -11,7 +11,7 @@ import {
   type Standby,
   type State,
 } from './state.ts'
-import { ASK_OWNER, isWaitOver, verifyWatches, waitFor, whyRetain, yieldTo } from './transitions.ts'
+import { ASK_ANY_HOST, ASK_OWNER, isWaitOver, verifyWatches, waitFor, whyRetain, yieldTo } from './transitions.ts'
 
 const HAS_CLIENTS: Reason = { code: 'owner', message: 'keeps the address, which it has taken from a silent node' }
 
@@ -33,7 +33,7 @@ export function afterAnswering(before: Answering, event: Event, facts: Facts): S
     case 'link resumed':
       return state.pausedOn.includes(event.link) ? beginWait(state, state.wait?.announces, facts) : state
     case 'announce again':
-      return beginWait(state, true, facts)
+      return state.wait ? { ...state, wait: { ...state.wait, announces: true } } : beginWait(state, true, facts)
     case 'look':
       return followDoubt(state, facts)
     default:
@@ -119,8 +119,8 @@ function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult,
   if (state.because === 'retained' && speakers.length > 0) return handOver(false, facts)
   const hasClients = (speaker: string) => speaker === state.doubt?.rival && state.doubt.hasRivalClients === true
   const yielded = yieldTo(speakers, hasClients, facts)
-  // The rival may have heard this node in the meantime, and let go. So it is asked again once this node is silent.
-  if (yielded) return { ...yielded, query: { mode: ASK_OWNER, dueMs: facts.nowMs } }
+  // The rival may hear this node in the meantime, and let go. So the address is asked for once this node is silent.
+  if (yielded) return { ...yielded, query: { mode: ASK_ANY_HOST, dueMs: facts.nowMs, afterCommit: true } }
   const settled = state.doubt?.dueMs === Infinity ? { ...state, doubt: undefined } : state
   if (!state.wait || !facts.agent.isSilent || outcome === 'not sent') return settled
   const keeping = speakers.filter(speaker => facts.nodesKeeping?.has(speaker))

@@ -27,8 +27,6 @@ export class Ownership implements Task {
   readonly outdated = new Listeners<readonly string[]>()
   /** Called with each address for which this node no longer answers as its owner. */
   readonly withdrawals = new Listeners<Address>()
-  /** The responder does not have the current states. */
-  isTableOutdated = false
   readonly entries = new Entries()
   readonly observer: Observer
   readonly #options: OwnershipOptions
@@ -36,6 +34,8 @@ export class Ownership implements Task {
   readonly #alarm: Alarm
   /** The entries that wait for something: a time, the result of a query, or the agent. */
   readonly #waiting = new Set<Entry>()
+  /** Whether the responder has the current states. */
+  #table: 'current' | 'outdated' | 'updating' = 'current'
   #alarmMs = Infinity
   #isStopped = false
 
@@ -51,6 +51,7 @@ export class Ownership implements Task {
       ...options,
       speakerOf: this.observer.speakerOf,
       report: (entry, result) => this.send([entry], result),
+      isCommitted: () => this.#table === 'current',
       nextRoutineQuery: () => this.#ring(),
     })
   }
@@ -102,6 +103,22 @@ export class Ownership implements Task {
   dependsOnAll(states: readonly State[]): boolean {
     const mayRetain = (state: State) => this.#options.agent && state.at === 'standby' && state.handover?.hasClients
     return states.some(state => state.reason || mayRetain(state))
+  }
+
+  outdateTable(): void {
+    this.#table = 'outdated'
+  }
+
+  /** Calls `update` if the responder's table is outdated. If that rejects, the table stays so. */
+  async commit(update: () => Promise<void>): Promise<void> {
+    if (this.#table !== 'outdated') return
+    this.#table = 'updating'
+    await update().catch(error => {
+      this.outdateTable()
+      throw error
+    })
+    if (this.#table === 'updating') this.#table = 'current'
+    this.#ring()
   }
 
   handedOver(): Address[] {
@@ -175,7 +192,7 @@ export class Ownership implements Task {
 
   #perform(effect: Effect, entries: readonly Entry[]): void {
     const { agent, gratuitous, lifecycle, log } = this.#options
-    if (effect === 'update table') this.isTableOutdated = true
+    if (effect === 'update table') this.outdateTable()
     else if (effect === 'commit') this.outdated.notify([])
     else if (effect === 'decide again') this.outdated.notify(entries.flatMap(({ services }) => services))
     else if (effect === 'ask agent') agent?.request('move')

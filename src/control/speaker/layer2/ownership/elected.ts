@@ -1,25 +1,16 @@
 /** The two states in which this node is elected, and another one answers. */
 import { DURATIONS } from './durations.ts'
 import type { Event, Facts, Lost, Standby, State, Waiting, Yielded } from './state.ts'
-import {
-  ASK_ANY_HOST,
-  ASK_OWNER,
-  answer,
-  askWhoRetains,
-  isWaitOver,
-  takeFrom,
-  waitFor,
-  yieldTo,
-} from './transitions.ts'
+import { ASK_ANY_HOST, answer, CHECK_RETAINING, isWaitOver, takeFrom, waitFor, yieldTo } from './transitions.ts'
 
 export function afterWaiting(state: Waiting, event: Event, facts: Facts): State {
   if (event.kind === 'lost') return standBy(event)
   if (isWaitOver(state, event, facts)) return answer('elected', facts)
   // Whatever has changed may have made the owner let go.
   if (event.kind === 'won' && facts.agent.isSilent && state.query?.pauseMs)
-    return { ...state, query: askWhoRetains(facts) }
+    return { ...state, query: { mode: CHECK_RETAINING, dueMs: facts.nowMs + DURATIONS.takeover } }
   if (event.kind !== 'query result' || event.outcome === 'not sent') return state
-  if (event.query.mode !== ASK_OWNER) return event.outcome === 'answered' ? state : answer('elected', facts)
+  if (event.query.mode.asks === 'all hosts') return event.outcome === 'answered' ? state : answer('elected', facts)
   return waitFor(event.speakers, state.wait, facts) ?? answer('elected', facts)
 }
 
@@ -36,6 +27,7 @@ export function afterYielded(state: Yielded, event: Event, facts: Facts): State 
       return { ...answer('elected', facts), doubt: { sinceMs: nowMs, dueMs: nowMs + DURATIONS.newOwner } }
     case 'query result':
       if (event.outcome === 'not sent') return state
+      if (event.query.mode.asks === 'all hosts') return event.outcome === 'answered' ? state : answer('elected', facts)
       return yieldTo(event.speakers, isOwner, facts) ?? takeBack(state, facts)
     default:
       return state

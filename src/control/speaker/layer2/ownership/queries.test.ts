@@ -30,8 +30,11 @@ async function open(heardOn = 'eth0') {
     responder.receive({ ip, mac: RIVAL, interface: heardOn, count: 1 })
   }
   await clock.advanceAsync(600, 10)
+  const scansBeforeCommit = scans.length
+  await layer2.commit()
+  await clock.advanceAsync(100, 10)
   const roles = () => [...new Set(IPS.map(ip => layer2.roleOf(ip).name))]
-  return { ...setup, scans, roles }
+  return { ...setup, scans, scansBeforeCommit, roles }
 }
 
 test('claimed addresses are asked for together, on the link with their subnet, and then five a second', async () => {
@@ -45,10 +48,14 @@ test('claimed addresses are asked for together, on the link with their subnet, a
   assert.deepEqual(scans, Array(10).fill('1:1'))
 })
 
+test('the owner is asked again only when this node has stopped answering', async () => {
+  assert.equal((await open()).scansBeforeCommit, 1)
+})
+
 test('if one address has lost its owner, all are asked for', async () => {
   const { clock, responder, roles } = await open()
   responder.owners.clear()
-  await clock.advanceAsync(700, 10)
+  await clock.advanceAsync(800, 10)
   assert.deepEqual(roles(), ['Owner'])
 })
 

@@ -11,6 +11,7 @@ export interface QueryOptions extends LinkOptions {
   readonly report: (entry: Entry, result: QueryResult) => void
   /** One routine query runs at a time. This is called when it has ended. */
   readonly nextRoutineQuery: () => void
+  readonly isCommitted: () => boolean
   readonly clock: Clock
 }
 
@@ -24,7 +25,8 @@ export class Queries {
 
   /** Infinity if the entry has no query to send. */
   dueMs({ state: { query }, sentQuery }: Entry): number {
-    if (query === undefined || query === sentQuery) return Infinity
+    if (query === undefined || query === sentQuery || (query.afterCommit && !this.#options.isCommitted()))
+      return Infinity
     return query.pauseMs === undefined ? query.dueMs : Math.max(query.dueMs, this.#nextRoutineMs)
   }
 

@@ -82,6 +82,8 @@ export interface Query {
   readonly dueMs: number
   /** Routine queries take turns, with this pause after each. All others are sent together. */
   readonly pauseMs?: number
+  /** It is sent only when the responder acts on this state. */
+  readonly afterCommit?: true
   /** By default, all links with clients. */
   readonly links?: readonly string[]
 }

@@ -100,6 +100,7 @@ class StepReplay implements Replay {
 
   run(nowMs: number, text: string): string {
     this.facts = { ...this.facts, nowMs }
+    if (text === 'attempts') return String(this.state.query?.mode.attempts)
     if (text === '') this.send({ kind: 'look' })
     for (const input of text.split('; ').filter(Boolean)) {
       const [pattern, perform] = INPUTS.find(([one]) => one.test(input)) ?? assert.fail(`"${input}" is no input`)

@@ -4,7 +4,7 @@ import { DURATIONS } from './durations.ts'
 import { afterWaiting, afterYielded } from './elected.ts'
 import { afterStandby } from './standby.ts'
 import type { Effect, Event, Facts, Query, State } from './state.ts'
-import { ASK_ANY_HOST, ASK_ONCE, ASK_OWNER, ASK_OWNER_PATIENTLY, askWhoRetains } from './transitions.ts'
+import { ASK_ANY_HOST, ASK_ONCE, ASK_OWNER, ASK_OWNER_PATIENTLY, CHECK_MEMBER, CHECK_RETAINING } from './transitions.ts'
 
 export function step(before: State, event: Event, facts: Facts): [State, Effect[]] {
   // The result of a query from an earlier state is old evidence.
@@ -55,10 +55,11 @@ function routineQuery(state: State, facts: Facts): Query | undefined {
   const { nowMs, conduct, members, agent } = facts
   const dueMs = nowMs + DURATIONS.queryAgain
   const pauseMs = DURATIONS.betweenQueries
-  if (state.wait && agent.isSilent)
-    return state.reason?.code === 'nodeAgentSilent' && state.at === 'waiting'
-      ? { mode: ASK_OWNER, dueMs, pauseMs }
-      : askWhoRetains(facts)
+  if (state.at === 'waiting' && state.reason?.code === 'nodeAgentSilent')
+    return { mode: CHECK_RETAINING, dueMs, pauseMs }
+  // The former owner first has to learn that this node's agent is silent.
+  if (state.wait && agent.isSilent) return { mode: ASK_OWNER, dueMs: nowMs + DURATIONS.takeover }
+  const mode = members && state.ownerAmong?.isSubsetOf(members) ? CHECK_MEMBER : ASK_ANY_HOST
   switch (state.at) {
     case 'standby':
       if (conduct.name !== 'Isolated(API)') return undefined
@@ -68,10 +69,10 @@ function routineQuery(state: State, facts: Facts): Query | undefined {
         pauseMs: DURATIONS.betweenStandbyQueriesPerSpeaker * (members?.size ?? 1),
       }
     case 'waiting':
-      return { mode: ASK_ANY_HOST, dueMs, pauseMs }
+      return { mode, dueMs, pauseMs }
     case 'answering':
       if (state.pausedOn.length === 0 || state.ownerAmong === undefined) return undefined
-      return { mode: ASK_ANY_HOST, dueMs, pauseMs, links: state.pausedOn }
+      return { mode, dueMs, pauseMs, links: state.pausedOn }
     case 'yielded':
       return { mode: ASK_OWNER, dueMs, pauseMs }
   }
@@ -91,7 +92,7 @@ function effectsOf(before: State, state: State, event: Event): Effect[] {
   else if (!isElection && hasNewRow) effects.push('commit')
   if (hasNewReason && state.reason && !['owner', 'waitingForAgent'].includes(state.reason.code))
     effects.push('log reason')
-  if (state.wait && state.wait !== before.wait) effects.push('ask agent')
+  if (state.wait && state.wait.request !== before.wait?.request) effects.push('ask agent')
   if (state.doubt?.reopensWatches && state.doubt !== before.doubt) effects.push('verify watches')
   const isAnnouncementDue = before.wait?.announces || event.kind === 'announce again'
   if (isAnnouncementDue && state.at === 'answering' && !state.wait) effects.push('announce')

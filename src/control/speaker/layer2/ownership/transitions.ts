@@ -2,14 +2,16 @@
 import { staysForAgent } from '../../../../core/announcement/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { HANDOVER_MS, type ScanMode } from '../../../../ports/index.ts'
-import { DURATIONS } from './durations.ts'
-import type { Answering, Doubt, Event, Facts, Lost, Query, State, Wait, Waiting, Won, Yielded } from './state.ts'
+import type { Answering, Doubt, Event, Facts, Lost, State, Wait, Waiting, Won, Yielded } from './state.ts'
 
 /** A frame may be lost, so an unanswered query is repeated, unless clients are probably waiting already. */
 export const ASK_ONCE: ScanMode = { asks: 'all hosts', attempts: 1 }
 export const ASK_ANY_HOST: ScanMode = { asks: 'all hosts', attempts: 2 }
 export const ASK_OWNER: ScanMode = { asks: 'owners', attempts: 3 }
 export const ASK_OWNER_PATIENTLY: ScanMode = { asks: 'owners', attempts: 5 }
+/** A member may lack a processor for a moment. There is no hurry, because its death would cause an event. */
+export const CHECK_MEMBER: ScanMode = { asks: 'all hosts', attempts: 10 }
+export const CHECK_RETAINING: ScanMode = { asks: 'owners', attempts: 10 }
 
 export const WAITING_FOR_AGENT: Reason = {
   code: 'waitingForAgent',
@@ -37,11 +39,6 @@ export function stillServing(nodes: ReadonlySet<string>, won: Won, { agent }: Fa
 /** Only a node that keeps connections has any to protect from the winner's silent agent. */
 export function whyRetain(event: Lost, { keepsConnections, cutOffMs, nowMs }: Facts): Reason | undefined {
   return event.canServe && keepsConnections && nowMs - cutOffMs > HANDOVER_MS.answers ? event.whyRetain?.() : undefined
-}
-
-/** The former owner first has to learn that this node's agent is silent. */
-export function askWhoRetains({ nowMs }: Facts): Query {
-  return { mode: ASK_OWNER, dueMs: nowMs + DURATIONS.takeover }
 }
 
 /** The agent does not answer, and one of the speakers has just answered for the address. It stays there. */
