@@ -341,7 +341,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     on: 'ServiceL2Status',
     type: 'label',
     value: '`true`',
-    help: 'The node answers in place of an absent speaker, or is cut off from the others. It is not recorded as owner.',
+    help: 'The node answers in place of another one, or is cut off from the others. It is not recorded as owner.',
     guide: 'guide/high-availability.md#no-fail-back',
   },
   {

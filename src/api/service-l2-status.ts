@@ -13,7 +13,7 @@ export interface ServiceL2StatusResource extends KubeObject {
   }
 }
 
-/** The node answers in place of another one: whose speaker is absent, whose agent is silent, or that it cannot reach. */
+/** The node answers in place of one whose speaker is absent, whose agent is silent, or that it cannot reach. */
 export const INTERIM_OWNER_LABEL = 'metallb.io/interim-owner'
 
 export const serviceL2Statuses: ResourceType<ServiceL2StatusResource> = {

@@ -323,6 +323,7 @@ tools:
   - control/shared/node-verdict
   - control/shared/prediction
   - control/speaker/bgp
+  - control/speaker/forwarding
   - control/speaker/frr
   - control/speaker/frr-k8s
   - control/speaker/probe

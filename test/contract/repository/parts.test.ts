@@ -111,7 +111,7 @@ test("the upgrade and the images on other machines must pass on the release's ow
 test('no part draws fresh seeds', () => {
   const random = PARTS.map(({ command }) => command).filter(command => /(simulation|robustness)\/run/.test(command))
   assert.ok(random.length > 0)
-  for (const command of random) assert.match(command, /--(seed|ci|release|pairs)\b/)
+  for (const command of random) assert.match(command, /--(seed|ci|release|pairs|handovers)\b/)
 })
 
 test('a release runs every unit test and every test in the lab once', () => {

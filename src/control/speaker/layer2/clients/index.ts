@@ -1,5 +1,5 @@
 export { DURATIONS } from './durations.ts'
 export { ElectionEvents } from './election-events.ts'
 export { isStaying } from './state.ts'
-export { isBecauseOf, previousOwnersOf } from './step.ts'
+export { isBecauseOf } from './step.ts'
 export { ClientTracker } from './tracker.ts'
