@@ -291,9 +291,10 @@ test('by default repetitions leave room for the addresses that come later, one b
       }
 })
 
-test('by default a scan for 1,000 addresses does not wait', () => {
+test('by default a scan for 1,000 addresses does not wait, and neither does a query that follows it', () => {
   const { responder } = byDefault()
   assert.ok(claims(1000).every(([key]) => responder.request(1, key, 1000, 'all hosts') === 'sent'))
+  assert.equal(responder.request(1, vip(0), 1, 'all hosts'), 'sent')
 })
 
 for (const code of ['EWOULDBLOCK', 'ENOBUFS']) {

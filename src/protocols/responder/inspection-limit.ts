@@ -7,7 +7,7 @@ import { FrameLimit } from './frame-limit.ts'
 
 /** The most addresses for which the limit holds. */
 export const FEW_ADDRESSES = 8
-const MAX_FRAMES = 14
+export const MAX_FRAMES = 14
 
 /** Counts all frames of one interface that are not replies. */
 export class InspectionLimit {

@@ -5,7 +5,7 @@
 import type { Random } from '../../ports/index.ts'
 import { FrameLimit } from './frame-limit.ts'
 import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'
-import { FEW_ADDRESSES, InspectionLimit } from './inspection-limit.ts'
+import { FEW_ADDRESSES, InspectionLimit, MAX_FRAMES } from './inspection-limit.ts'
 import { LateRepetitions } from './late-repetitions.ts'
 
 /** Frames that gratuitous packets leave for messages to other speakers during a takeover. */
@@ -150,7 +150,8 @@ export class Outbox<K> {
     if (inspection === undefined) return this.mayProbe(link, nowMs, isTakingOver)
     const spare = addresses === 1 ? this.#options.addresses() - schedule.countOn(link) : 0
     if (addresses <= FEW_ADDRESSES && inspection.freeAt(spare) > nowMs) return false
-    inspection.count(nowMs)
+    // A scan that exceeds the limit by itself would only delay the urgent requests that follow it.
+    if (addresses <= MAX_FRAMES) inspection.count(nowMs)
     return true
   }
 

@@ -11,7 +11,17 @@ import {
   type Standby,
   type State,
 } from './state.ts'
-import { ASK_ANY_HOST, ASK_OWNER, isWaitOver, verifyWatches, waitFor, whyRetain, yieldTo } from './transitions.ts'
+import {
+  ASK_ANY_HOST,
+  ASK_RIVAL,
+  askAnyHost,
+  isWaitOver,
+  newWait,
+  verifyWatches,
+  waitFor,
+  whyRetain,
+  yieldTo,
+} from './transitions.ts'
 
 const HAS_CLIENTS: Reason = { code: 'owner', message: 'keeps the address, which it has taken from a silent node' }
 
@@ -60,10 +70,10 @@ function handOver(hasClients: boolean, { nowMs }: Facts): Standby {
 
 /** Both a link that resumes and gratuitous packets may take clients from another node. */
 function beginWait(state: Answering, announces: boolean | undefined, facts: Facts): Answering {
-  const { agent, nodesKeeping } = facts
+  const { nodesKeeping } = facts
   if (!nodesKeeping?.size) return endWait(state, facts)
   const ownerAmong = (state.pausedOn.length > 0 && state.ownerAmong) || nodesKeeping
-  return { ...state, ownerAmong, wait: { request: agent.nextRequest, announces } }
+  return { ...state, ownerAmong, wait: { ...newWait(facts), announces } }
 }
 
 function endWait(state: Answering, { pausedLinks }: Facts): Answering {
@@ -85,7 +95,7 @@ function afterClaim(state: Answering, rival: string, link: string, facts: Facts)
   const { conduct, nowMs, agent, nodesKeeping } = facts
   // A winner that wakes from a pause answers until it has found out that this node retains the address.
   if (state.because === 'retained')
-    return state.query ? state : { ...state, query: { mode: ASK_OWNER, dueMs: nowMs + DURATIONS.winnerGivesWay } }
+    return state.query ? state : { ...state, query: { mode: ASK_RIVAL, dueMs: nowMs + DURATIONS.winnerGivesWay } }
   const isPaused = state.pausedOn.includes(link)
   const isUpToDate = !conduct.isBehind && conduct.staleness === undefined
   if (!isPaused && isUpToDate && nowMs - state.sinceMs < DURATIONS.takeover) return state
@@ -104,7 +114,7 @@ function followDoubt(state: Answering, facts: Facts): Answering {
   if (conduct.staleness)
     return {
       ...state,
-      query: { mode: ASK_OWNER, dueMs: nowMs },
+      query: { mode: ASK_RIVAL, dueMs: nowMs },
       doubt: { ...doubt, dueMs: Infinity, reopensWatches: false },
     }
   if (conduct.isBehind || state.pausedOn.length > 0) return state
@@ -124,5 +134,6 @@ function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult,
   const settled = state.doubt?.dueMs === Infinity ? { ...state, doubt: undefined } : state
   if (!state.wait || !facts.agent.isSilent || outcome === 'not sent') return settled
   const keeping = speakers.filter(speaker => facts.nodesKeeping?.has(speaker))
-  return waitFor(keeping, state.wait, facts) ?? endWait(settled, facts)
+  const next = state.pausedOn.length > 0 ? askAnyHost(state.wait, facts, state.pausedOn) : undefined
+  return waitFor(keeping, state.wait, facts) ?? (next ? { ...settled, query: next } : endWait(settled, facts))
 }

@@ -1,7 +1,17 @@
 /** The two states in which this node is elected, and another one answers. */
 import { DURATIONS } from './durations.ts'
 import type { Event, Facts, Lost, Standby, State, Waiting, Yielded } from './state.ts'
-import { ASK_ANY_HOST, answer, CHECK_RETAINING, isWaitOver, takeFrom, waitFor, yieldTo } from './transitions.ts'
+import {
+  ASK_ANY_HOST,
+  answer,
+  askAnyHost,
+  CHECK_RETAINING,
+  isWaitOver,
+  takeFrom,
+  WAITING_FOR_AGENT,
+  waitFor,
+  yieldTo,
+} from './transitions.ts'
 
 export function afterWaiting(state: Waiting, event: Event, facts: Facts): State {
   if (event.kind === 'lost') return standBy(event)
@@ -11,7 +21,8 @@ export function afterWaiting(state: Waiting, event: Event, facts: Facts): State 
     return { ...state, query: { mode: CHECK_RETAINING, dueMs: facts.nowMs + DURATIONS.takeover } }
   if (event.kind !== 'query result' || event.outcome === 'not sent') return state
   if (event.query.mode.asks === 'all hosts') return event.outcome === 'answered' ? state : answer('elected', facts)
-  return waitFor(event.speakers, state.wait, facts) ?? answer('elected', facts)
+  const query = state.reason === WAITING_FOR_AGENT ? askAnyHost(state.wait, facts) : undefined
+  return waitFor(event.speakers, state.wait, facts) ?? (query ? { ...state, query } : answer('elected', facts))
 }
 
 export function afterYielded(state: Yielded, event: Event, facts: Facts): State {
