@@ -75,7 +75,8 @@ class Connections {
 export async function install(events: number): Promise<void> {
   unused.push(...Array.from({ length: events + 1 }, (_, i) => targetOf(100 + i)))
   await emptyCluster()
-  await applyComponent('high-availability')
+  // With a CPU request, as the installer gives it. The nodes share a machine, and load is not the subject here.
+  await applyComponent('high-availability', 'speaker-priority')
   const pool = layer2Yaml('lan', ['192.168.10.100-192.168.10.201', 'fd00:192:168:10::100/120'])
   await configure(pool + echoServers('echo', { 'kubernetes.io/hostname': 'node1' }))
   await configure(unused.map(tcpService).join('') + UDP_SERVICE)

@@ -13,10 +13,10 @@ import {
 } from './state.ts'
 import {
   ASK_ANY_HOST,
+  ASK_FORMER_OWNER,
   ASK_RIVAL,
-  askAnyHost,
+  askInTurn,
   isWaitOver,
-  newWait,
   verifyWatches,
   waitFor,
   whyRetain,
@@ -70,10 +70,10 @@ function handOver(hasClients: boolean, { nowMs }: Facts): Standby {
 
 /** Both a link that resumes and gratuitous packets may take clients from another node. */
 function beginWait(state: Answering, announces: boolean | undefined, facts: Facts): Answering {
-  const { nodesKeeping } = facts
+  const { agent, nodesKeeping } = facts
   if (!nodesKeeping?.size) return endWait(state, facts)
   const ownerAmong = (state.pausedOn.length > 0 && state.ownerAmong) || nodesKeeping
-  return { ...state, ownerAmong, wait: { ...newWait(facts), announces } }
+  return { ...state, ownerAmong, wait: { request: agent.nextRequest, announces } }
 }
 
 function endWait(state: Answering, { pausedLinks }: Facts): Answering {
@@ -124,7 +124,9 @@ function followDoubt(state: Answering, facts: Facts): Answering {
   return { ...state, doubt: verifyWatches(doubt, DURATIONS.betweenQueries, facts) }
 }
 
-function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult, facts: Facts): State {
+function afterQuery(state: Answering, result: QueryResult, facts: Facts): State {
+  const { query, outcome, speakers } = result
+  if (query.mode === ASK_FORMER_OWNER && state.wait) return { ...state, query: askInTurn(result, facts) }
   if (query.mode.asks === 'all hosts') return outcome === 'unanswered' ? answerOn(query.links ?? [], state) : state
   if (state.because === 'retained' && speakers.length > 0) return handOver(false, facts)
   const hasClients = (speaker: string) => speaker === state.doubt?.rival && state.doubt.hasRivalClients === true
@@ -134,6 +136,6 @@ function afterQuery(state: Answering, { query, outcome, speakers }: QueryResult,
   const settled = state.doubt?.dueMs === Infinity ? { ...state, doubt: undefined } : state
   if (!state.wait || !facts.agent.isSilent || outcome === 'not sent') return settled
   const keeping = speakers.filter(speaker => facts.nodesKeeping?.has(speaker))
-  const next = state.pausedOn.length > 0 ? askAnyHost(state.wait, facts, state.pausedOn) : undefined
+  const next = state.pausedOn.length > 0 ? askInTurn(result, facts, state.pausedOn) : undefined
   return waitFor(keeping, state.wait, facts) ?? (next ? { ...settled, query: next } : endWait(settled, facts))
 }

@@ -8,8 +8,6 @@ export const DURATIONS = {
   newOwner: 1000,
   /** A winner whose agent is silent stops answering within this time of hearing the node that retains its address. */
   winnerGivesWay: 1500,
-  /** The time for a query for any host, the pause after it, and a query for the owner, with a margin. */
-  lastQueries: 1000,
   /** Reopened watches mostly catch up in this time. */
   catchUp: 1000,
   /** A speaker that has just returned is no missing owner. It has this long to catch up, and to wait for its agent. */

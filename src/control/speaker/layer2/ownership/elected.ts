@@ -3,8 +3,9 @@ import { DURATIONS } from './durations.ts'
 import type { Event, Facts, Lost, Standby, State, Waiting, Yielded } from './state.ts'
 import {
   ASK_ANY_HOST,
+  ASK_FORMER_OWNER,
   answer,
-  askAnyHost,
+  askInTurn,
   CHECK_RETAINING,
   isWaitOver,
   takeFrom,
@@ -20,8 +21,9 @@ export function afterWaiting(state: Waiting, event: Event, facts: Facts): State 
   if (event.kind === 'won' && facts.agent.isSilent && state.query?.pauseMs)
     return { ...state, query: { mode: CHECK_RETAINING, dueMs: facts.nowMs + DURATIONS.takeover } }
   if (event.kind !== 'query result' || event.outcome === 'not sent') return state
+  if (event.query.mode === ASK_FORMER_OWNER) return { ...state, query: askInTurn(event, facts) }
   if (event.query.mode.asks === 'all hosts') return event.outcome === 'answered' ? state : answer('elected', facts)
-  const query = state.reason === WAITING_FOR_AGENT ? askAnyHost(state.wait, facts) : undefined
+  const query = state.reason === WAITING_FOR_AGENT ? askInTurn(event, facts) : undefined
   return waitFor(event.speakers, state.wait, facts) ?? (query ? { ...state, query } : answer('elected', facts))
 }
 

@@ -61,8 +61,6 @@ export type Chance = 'none' | 'possible' | 'likely'
 export interface Wait {
   /** The number of the request that the node agent has to confirm. */
   readonly request: number
-  /** The former owner answers at least until then, also if it does not retain the address. */
-  readonly answeredUntilMs: number
   /** Gratuitous packets follow, also on the links on which this node has answered all along. */
   readonly announces?: boolean
 }

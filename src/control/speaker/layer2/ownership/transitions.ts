@@ -2,8 +2,20 @@
 import { staysForAgent } from '../../../../core/announcement/index.ts'
 import type { Reason } from '../../../../core/reasons/reason.ts'
 import { HANDOVER_MS, type ScanMode } from '../../../../ports/index.ts'
-import { DURATIONS } from './durations.ts'
-import type { Answering, Doubt, Event, Facts, Lost, Query, State, Wait, Waiting, Won, Yielded } from './state.ts'
+import type {
+  Answering,
+  Doubt,
+  Event,
+  Facts,
+  Lost,
+  Query,
+  QueryResult,
+  State,
+  Wait,
+  Waiting,
+  Won,
+  Yielded,
+} from './state.ts'
 
 /** A frame may be lost, so an unanswered query is repeated, unless clients are probably waiting already. */
 export const ASK_ONCE: ScanMode = { asks: 'all hosts', attempts: 1 }
@@ -34,22 +46,20 @@ export function answer(because: Answering['because'], facts: Facts): Answering {
 export function takeFrom(nodes: ReadonlySet<string> | undefined, facts: Facts): Waiting | Answering {
   const ownerAmong = nodes?.intersection(facts.nodesKeeping ?? nodes)
   if (!ownerAmong?.size) return answer('elected', facts)
-  return { at: 'waiting', reason: WAITING_FOR_AGENT, ownerAmong, wait: newWait(facts) }
-}
-
-/** After a flap, the former owner has begun to hand the address over when this node returned. */
-export function newWait({ agent, cutOffMs, nowMs }: Facts): Wait {
-  const sinceMs = nowMs - cutOffMs < HANDOVER_MS.answers ? Math.min(cutOffMs, nowMs) : nowMs
-  return { request: agent.nextRequest, answeredUntilMs: sinceMs + HANDOVER_MS.answers }
+  return { at: 'waiting', reason: WAITING_FOR_AGENT, ownerAmong, wait: { request: facts.agent.nextRequest } }
 }
 
 /**
- * Nobody has answered as the owner, but a busy speaker can take seconds to learn that this node's agent is silent. So
- * the wait goes on while any host answers, until the hand-over is about to end.
+ * A busy speaker can take seconds to learn that this node's agent is silent, and to retain the address. Until then it
+ * hands the address over, and does not answer as the owner. So both kinds of query take turns while it answers at all.
  */
-export function askAnyHost(wait: Wait, { nowMs }: Facts, links?: readonly string[]): Query | undefined {
-  const hasTime = nowMs + DURATIONS.lastQueries < wait.answeredUntilMs
-  return hasTime ? { mode: ASK_FORMER_OWNER, dueMs: nowMs, links } : undefined
+export function askInTurn(
+  { query, outcome }: QueryResult,
+  { nowMs }: Facts,
+  links?: readonly string[],
+): Query | undefined {
+  if (query.mode === ASK_FORMER_OWNER) return { mode: ASK_OWNER, dueMs: nowMs }
+  return outcome === 'unanswered' ? { mode: ASK_FORMER_OWNER, dueMs: nowMs, links } : undefined
 }
 
 /** The nodes that can answer during a wait. A drained one does so only for a moment, and not for a silent agent. */
@@ -76,8 +86,8 @@ export function waitFor([owner]: readonly string[], wait: Wait, { node }: Facts)
 export function isWaitOver({ wait, ownerAmong }: State, event: Event, facts: Facts): boolean {
   if (wait === undefined) return false
   if (event.kind === 'speaker left' && ownerAmong?.has(event.speaker)) return !event.isSilent
-  const isLastQuery = event.kind === 'query result' && [ASK_ONCE, ASK_FORMER_OWNER].includes(event.query.mode)
-  if (isLastQuery && event.outcome !== 'answered') return true
+  if (event.kind === 'query result' && event.query.mode === ASK_ONCE && event.outcome !== 'answered') return true
+  if (event.kind === 'query result' && event.query.mode === ASK_FORMER_OWNER && event.speakers.length === 0) return true
   const hasMember = ownerAmong !== undefined && !facts.members?.isDisjointFrom(ownerAmong)
   if (event.kind === 'won' && hasMember && stillServing(ownerAmong, event, facts).size === 0) return true
   return facts.agent.confirmed >= wait.request
