@@ -64,6 +64,13 @@ export interface Stream {
   readonly remote: StreamEndpoint
   /** The bytes must not be changed afterwards. Returns false if the buffer is full: wait for `drained`. */
   write(bytes: Uint8Array): boolean
+  /**
+   * While this thread waits for a processor, another one writes the message whenever nothing has been written for the
+   * interval. An interval of 0 ends that. Absent: not possible.
+   */
+  keepAlive?(message: Uint8Array, intervalMs: number): void
+  /** How long ago the other thread wrote the message. */
+  keptAliveAgoMs?(): number
   /** Sends the buffered data, then closes. */
   end(): void
   /** Closes only the sending direction. Events go on. Absent: not possible. */

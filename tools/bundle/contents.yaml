@@ -8,6 +8,7 @@ responder-worker:
   - adapters/linux
   - adapters/linux/healthz
   - adapters/linux/heartbeat
+  - adapters/linux/keepalive
   - adapters/linux/layer2
   - adapters/linux/netlink
   - adapters/linux/sockets
@@ -85,6 +86,7 @@ speaker:
   - adapters/linux/bfd
   - adapters/linux/healthz
   - adapters/linux/heartbeat
+  - adapters/linux/keepalive
   - adapters/linux/layer2
   - adapters/linux/netlink
   - adapters/linux/sockets

@@ -25,7 +25,7 @@ const quick = [...mainScenarios, ...unit.filter(file => !withPrograms.includes(f
 /** These take long, and test options and tools that a change elsewhere seldom breaks. */
 const extended = files(
   'test/interop/{bfd,bfd-echo,frr-mode}.test.ts',
-  'test/interop/bgp-{add-path,listen,llgr,misbehaving}.test.ts',
+  'test/interop/bgp-{add-path,keepalive,listen,llgr,misbehaving}.test.ts',
   'test/e2e/**/{explain-outage,image,layer2-options,majority,monitoring,page}.test.ts',
   'test/e2e/**/{kubectl,kubectl-configuration,lab,lab-command,lab-guide}.test.ts',
 )

@@ -23,6 +23,7 @@ const SCHED_FIFO = 1
  * fails.
  */
 const SCHED_SETATTR: Readonly<Record<string, number>> = { x64: 314, arm64: 274 }
+const F_DUPFD_CLOEXEC = 1030
 const EFD_SEMAPHORE = 1
 const PTHREAD_CREATE_DETACHED = 1
 /** The size of pthread_attr_t on arm64. It is smaller on x64. */
@@ -48,6 +49,7 @@ const libcGetsockopt = libc.func(
 )
 const libcAccept = libc.func('int accept4(int fd, void *address, void *length, int flags)')
 const libcClose = libc.func('int close(int fd)')
+const libcFcntl = libc.func('int fcntl(int fd, int command, ...)')
 const libcDlsym = libc.func('void *dlsym(void *library, const char *name)')
 const libcStartThread = libc.func(
   'int pthread_create(_Out_ uintptr_t *thread, const void *attributes, void *run, intptr_t argument)',
@@ -148,6 +150,11 @@ export function setsockopt(fd: number, level: number, name: number, value: Uint8
 /** Fills `value`, whose length must be that of the option. */
 export function getsockopt(fd: number, level: number, name: number, value: Uint8Array): void {
   checked('getsockopt', libcGetsockopt(fd, level, name, value, [value.length]))
+}
+
+/** A second descriptor for the same socket, or -1 if the process may not have more. */
+export function duplicate(fd: number): number {
+  return libcFcntl(fd, F_DUPFD_CLOEXEC, 'int', 0)
 }
 
 export function close(fd: number): void {

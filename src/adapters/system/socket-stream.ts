@@ -6,30 +6,27 @@ import type { Stream, StreamAcceptor, StreamEndpoint, StreamEvents } from '../..
 const LINGER_MS = 3000
 
 /** Wraps a Node socket as a Stream. `remote` is the other end. */
-export function streamOf(
-  socket: Socket,
-  remote: StreamEndpoint,
-  events: StreamEvents,
-  adjust?: Stream['adjust'],
-): Stream {
+export function streamOf(socket: Socket, remote: StreamEndpoint, events: StreamEvents): Stream {
   let over = false
-  let failure: NodeJS.ErrnoException | undefined
+  // Node's event `close` comes up to two turns of the event loop later, and on a busy node each can take seconds.
+  const report = (failure?: NodeJS.ErrnoException): void => {
+    if (over) return
+    over = true
+    events.closed(failure ? messageOf(failure) : 'connection closed by peer', failure?.code, failure?.syscall)
+  }
   socket.setNoDelay(true)
-  socket.on('error', error => {
-    failure = error
+  socket.on('error', report)
+  socket.on('end', () => {
+    socket.end()
+    report()
   })
-  socket.on('end', () => socket.end())
   socket.on('data', (data: Buffer) => {
     if (!over) events.data(new Uint8Array(data))
   })
   socket.on('drain', () => {
     if (!over) events.drained()
   })
-  socket.once('close', () => {
-    if (!over)
-      events.closed(failure ? messageOf(failure) : 'connection closed by peer', failure?.code, failure?.syscall)
-    over = true
-  })
+  socket.once('close', () => report())
   return {
     get local() {
       return endpointOf(socket.localAddress, socket.localPort)
@@ -47,18 +44,17 @@ export function streamOf(
       over = true
       socket.destroy()
     },
-    ...(adjust && { adjust }),
   }
 }
 
 /**
  * Passes each connection to the acceptor. Returns a function that closes the server and all its connections.
- * `adjusting` creates the function that changes the options of an accepted socket.
+ * `extend` adds to a stream what only its platform can do.
  */
 export function acceptOn(
   server: Server,
   accept: StreamAcceptor,
-  adjusting?: (socket: Socket, remote: StreamEndpoint) => Stream['adjust'],
+  extend: (stream: Stream, socket: Socket) => Stream = stream => stream,
 ): () => Promise<void> {
   const open = new Set<Socket>()
   server.on('connection', (socket: Socket) => {
@@ -71,7 +67,7 @@ export function acceptOn(
       drained: () => events?.drained(),
       closed: (...why) => events?.closed(...why),
     }
-    const stream = streamOf(socket, remote, relay, adjusting?.(socket, remote))
+    const stream = extend(streamOf(socket, remote, relay), socket)
     events = accept(stream)
     if (events === undefined) return socket.destroy()
     open.add(socket)

@@ -45,10 +45,13 @@ export function holdSeconds(ms: number): number {
   return Math.min(Math.trunc(ms / 1000), 0xffff)
 }
 
-/** A third of the hold time (RFC 4271 section 4.4), or the configured time if it is shorter. At least one second. */
+/** The least time between two KEEPALIVEs (RFC 4271 section 4.4). */
+export const MIN_KEEPALIVE_MS = 1000
+
+/** A third of the hold time (RFC 4271 section 4.4), or the configured time if it is shorter. */
 export function keepaliveMs(agreedHold: number, configured: number | undefined): number {
   if (agreedHold === 0) return 0
-  return Math.max(1000, Math.min(configured || Number.POSITIVE_INFINITY, agreedHold / 3))
+  return Math.max(MIN_KEEPALIVE_MS, Math.min(configured || Number.POSITIVE_INFINITY, agreedHold / 3))
 }
 
 /** RFC 9687 section 5: how long unsent data may wait. */

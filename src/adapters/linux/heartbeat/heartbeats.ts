@@ -12,14 +12,9 @@ import {
 import { AF_INET, AF_INET6, bind, close, eventfd, SOCK_DGRAM, setsockopt, socket, write } from '../ffi.ts'
 import { int32 } from '../sockets/socket-options.ts'
 import { socketAddress } from '../sockets/udp-message.ts'
-import {
-  type FromHeartbeats,
-  type HeartbeatSetup,
-  type RefusedHeartbeats,
-  sharedMs,
-  type ToHeartbeats,
-} from './messages.ts'
-import { PULSE_MS } from './watchdog.ts'
+import { uptimeMs } from '../threads/uptime.ts'
+import type { FromHeartbeats, HeartbeatSetup, RefusedHeartbeats, ToHeartbeats } from './messages.ts'
+import { mainThreadWaitedMs, PULSE_MS } from './watchdog.ts'
 
 export interface LinuxHeartbeatOptions {
   readonly node: string
@@ -39,6 +34,10 @@ export interface LinuxHeartbeatOptions {
 
 /** The thread sends its leave packets within this time. */
 const LEAVE_MS = 500
+/** A main thread that waits this long for a processor between two pulses is short of CPU time. */
+const SHORTAGE_MS = 1000
+/** It counts as short of it for this time, because it waits only while it has work. */
+const AFTER_SHORTAGE_MS = 30_000
 const RECEIVE_BUFFER = 1 << 20
 const SOL_SOCKET = 1
 const SO_RCVBUF = 8
@@ -59,6 +58,8 @@ export class LinuxHeartbeats implements Heartbeats {
   #unfollow = () => {}
   #beat: Timer | undefined
   #left = () => {}
+  #waitedMs: number | undefined
+  #shortUntilMs = -Infinity
 
   constructor(options: LinuxHeartbeatOptions) {
     this.#options = options
@@ -175,8 +176,16 @@ export class LinuxHeartbeats implements Heartbeats {
     Atomics.add(this.#pulse, 0, 1)
   }
 
+  get isShortOfCpu(): boolean {
+    return this.#options.clock.monotonic() < this.#shortUntilMs
+  }
+
   #beatOn(): void {
     this.pulse()
+    const waitedMs = mainThreadWaitedMs()
+    if (waitedMs - (this.#waitedMs ?? waitedMs) >= SHORTAGE_MS)
+      this.#shortUntilMs = this.#options.clock.monotonic() + AFTER_SHORTAGE_MS
+    this.#waitedMs = waitedMs
     this.#beat = this.#options.clock.after(PULSE_MS, () => this.#beatOn())
   }
 
@@ -184,7 +193,7 @@ export class LinuxHeartbeats implements Heartbeats {
     if (message.kind === 'refused') for (const one of message.refused) this.#options.refused(one)
     else if (message.kind === 'left') this.#left()
     else {
-      const shift = this.#options.clock.monotonic() - sharedMs()
+      const shift = this.#options.clock.monotonic() - uptimeMs()
       const evidence = [...message.evidence].map(
         ([node, one]) => [node, { ...one, heardMs: one.heardMs + shift }] as const,
       )

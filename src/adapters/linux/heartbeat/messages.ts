@@ -45,6 +45,3 @@ export interface RefusedHeartbeats {
   readonly detail: string
   readonly times: number
 }
-
-/** Monotonic milliseconds with the same origin in all threads, unlike `performance.now`. */
-export const sharedMs = (): number => Number(process.hrtime.bigint()) / 1e6

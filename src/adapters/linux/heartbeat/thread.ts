@@ -12,18 +12,13 @@ import type { CoScheduledTask } from '../layer2/co-scheduled-task.ts'
 import { socketAddress, UdpReader } from '../sockets/udp-message.ts'
 import { EchoSocket } from './echo-socket.ts'
 import { isInspected } from './inspector.ts'
-import {
-  type FromHeartbeats,
-  type HeartbeatSetup,
-  type OpenOptions,
-  type RefusedHeartbeats,
-  sharedMs,
-  type ToHeartbeats,
-} from './messages.ts'
+import type { FromHeartbeats, HeartbeatSetup, OpenOptions, RefusedHeartbeats, ToHeartbeats } from './messages.ts'
 import { mainThreadWaitedMs, PULSE_MS, Watchdog } from './watchdog.ts'
 
 /** Most packets read before the thread handles requests again. */
 const MAX_READS = 32
+/** A thread that is this late finds several packets of each peer, and reads up to so many at once. */
+const BACKLOG = { lateMs: 150, reads: 1024 }
 const MAX_PACKET_BYTES = 1500
 const REPORT_MS = 1000
 const DESTINATIONS = 4096
@@ -95,11 +90,15 @@ export class HeartbeatThread implements CoScheduledTask {
   #receive(nowMs: number): void {
     if (this.#open === undefined) return
     const { options, endpoint, reader } = this.#open
-    for (let count = 0; count < MAX_READS; count++) {
+    // A packet has the whole state of its sender. Checking and answering older ones would keep a starved thread late.
+    const latest = nowMs - endpoint.nextMs > BACKLOG.lateMs ? new Map<string, Uint8Array>() : undefined
+    for (let left = latest ? BACKLOG.reads : MAX_READS; left > 0; left--) {
       const bytes = reader.read(options.fd)
-      if (bytes === undefined) return
-      endpoint.receive(bytes, reader.sourceText, nowMs)
+      if (bytes === undefined) break
+      if (latest) latest.set(reader.sourceText, new Uint8Array(bytes))
+      else endpoint.receive(bytes, reader.sourceText, nowMs)
     }
+    if (latest) for (const [from, bytes] of latest) endpoint.receive(bytes, from, nowMs)
   }
 
   /** Reads one message. The eventfd stays readable while there are more. */
@@ -188,11 +187,7 @@ export class HeartbeatThread implements CoScheduledTask {
     if (changed !== undefined) {
       this.#changes++
       this.#evidence = changed
-      const shift = sharedMs() - nowMs
-      const evidence = [...this.#evidence].map(
-        ([node, one]) => [node, { ...one, heardMs: one.heardMs + shift }] as const,
-      )
-      this.#post({ kind: 'evidence', evidence: new Map(evidence) })
+      this.#post({ kind: 'evidence', evidence: changed })
     }
     if (this.#refused.size === 0 || nowMs < this.#nextReportMs) return
     this.#nextReportMs = nowMs + REPORT_MS

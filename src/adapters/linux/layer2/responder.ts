@@ -2,6 +2,7 @@
 import type { Transferable } from 'node:worker_threads'
 import type { Clock, Logger, Metrics } from '../../../ports/index.ts'
 import { type AnnouncementTiming, ResponderClient } from '../../../protocols/node-responder/index.ts'
+import { keepaliveMemory } from '../keepalive/shared-socket.ts'
 import { SupervisedWorker } from '../threads/supervised-worker.ts'
 import type { Supervision } from '../threads/supervision.ts'
 import { CountCollector } from './counts.ts'
@@ -52,6 +53,7 @@ function prepareWorker(options: LinuxLayer2Options, supervision: Supervision, co
   const data: WorkerSetup = {
     ...supervision,
     counts,
+    keepalives: keepaliveMemory(),
     exclusions: options.exclusions ?? NO_EXCLUSIONS,
     verbose: options.debug ?? false,
     realtime: options.realtime ?? true,

@@ -15,12 +15,14 @@ import {
 } from '../../../protocols/node-responder/index.ts'
 import { systemRandom } from '../../system/random.ts'
 import { becomeRealtime, read, takeShortTurns } from '../ffi.ts'
+import { KeepaliveSender } from '../keepalive/sender.ts'
 import { NetlinkReader } from '../netlink/reader.ts'
 import { NdpSocket } from '../sockets/ndp-socket.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../sockets/packet-socket.ts'
 import { PollSet } from '../threads/poll-set.ts'
 import { whyNotRealtime } from '../threads/realtime.ts'
 import { RUN, type Supervision } from '../threads/supervision.ts'
+import { uptimeMs } from '../threads/uptime.ts'
 import type { CoScheduledTask } from './co-scheduled-task.ts'
 import type { Exclusions } from './exclusions.ts'
 
@@ -42,10 +44,6 @@ const REALTIME_PRIORITY = 10
 /** The scheduler's time slice; an answer takes a tenth of it. */
 const TURN_NS = 100_000
 
-const { uptime } = process
-/** Unlike `performance.now`, this runs no JavaScript of Node's, which is slow after a sleep. */
-const monotonicMs = (): number => uptime() * 1000
-
 /** `makeTask` makes the co-scheduled task from its part of the worker's data. */
 export function runLayer2Worker(makeTask: (data: unknown) => CoScheduledTask | undefined = () => undefined): void {
   if (parentPort === null) throw new Error('the layer 2 responder runs in a worker thread')
@@ -57,6 +55,8 @@ export function runLayer2Worker(makeTask: (data: unknown) => CoScheduledTask | u
 export interface WorkerSetup extends Supervision, AnnouncementTiming {
   /** COUNTERS numbers for each slot, in shared memory: written by the worker, read by the main thread. */
   readonly counts: Uint32Array
+  /** The slots of the connections whose keepalives it sends when they are late. */
+  readonly keepalives: SharedArrayBuffer
   readonly exclusions: Exclusions
   readonly verbose: boolean
   readonly realtime: boolean
@@ -68,6 +68,7 @@ class ResponderLoop {
   readonly #setup: WorkerSetup
   readonly #port: MessagePort
   readonly #task: CoScheduledTask | undefined
+  readonly #keepalives: KeepaliveSender
   #taskFds: readonly number[] = []
   #speakerChanges = 0
   readonly #netlink = new NetlinkReader()
@@ -86,6 +87,7 @@ class ResponderLoop {
     this.#setup = setup
     this.#port = port
     this.#task = task
+    this.#keepalives = new KeepaliveSender(setup.keepalives)
     this.#responder = new NodeResponder<PacketSocket, NdpSocket>({
       ...setup,
       arp: { open: ({ index }) => new PacketSocket(index, ETHERTYPE_ARP, HOST_AND_BROADCAST) },
@@ -107,7 +109,7 @@ class ResponderLoop {
 
   run(): void {
     this.#schedule()
-    this.#updateInterfaces(monotonicMs())
+    this.#updateInterfaces(uptimeMs())
     try {
       while (Atomics.load(this.#setup.stop, 0) === RUN) this.#turn()
     } finally {
@@ -121,17 +123,18 @@ class ResponderLoop {
   #turn(): void {
     const descriptors = this.#descriptors
     const taskPlace = FIRST_SOCKET + this.#sockets.length
-    const nextMs = Math.min(this.#dueMs, this.#countAt, this.#task?.nextMs ?? Infinity)
-    const sleepMs = Math.min(MAX_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs())))
+    const nextMs = Math.min(this.#dueMs, this.#countAt, this.#keepalives.nextMs, this.#task?.nextMs ?? Infinity)
+    const sleepMs = Math.min(MAX_SLEEP_MS, Math.max(0, Math.ceil(nextMs - uptimeMs())))
     descriptors.wait(sleepMs)
-    let now = monotonicMs()
+    let now = uptimeMs()
+    this.#keepalives.turn(now) // first, because a starved process may not get to the end of this turn for seconds
     const hasPaused = this.#responder.setTime(now, now - this.#wokeMs - sleepMs)
     this.#wokeMs = now
     // Most wake-ups of an idle speaker are for the task alone.
     const hasInput = descriptors.isAnyReady(taskPlace)
     if (hasInput) {
       this.#readInput(hasPaused ? DRAIN_AFTER_PAUSE : DRAIN)
-      now = monotonicMs()
+      now = uptimeMs()
     }
     if (hasInput || now >= this.#dueMs) this.#act(now)
     if (now >= this.#countAt - COUNT_SLACK_MS) this.#sendCounts()
@@ -178,7 +181,7 @@ class ResponderLoop {
   #readMessage(): void {
     read(this.#setup.wakeFd, this.#wakeCount, this.#wakeCount.length)
     const received = receiveMessageOnPort(this.#port) as { message: ToWorker } | undefined
-    if (received !== undefined) this.#responder.handle(received.message, monotonicMs())
+    if (received !== undefined) this.#responder.handle(received.message, uptimeMs())
   }
 
   #updateInterfaces(now: number): void {

@@ -8,6 +8,7 @@ import type { Stream, StreamAdjustment, StreamListenOptions, StreamPort, StreamT
 import { dialOnLink } from '../../system/link-scope.ts'
 import { acceptOn, streamOf } from '../../system/socket-stream.ts'
 import { bind, close, SOCK_STREAM, setsockopt, socket } from '../ffi.ts'
+import { withKeepalives } from '../keepalive/shared-socket.ts'
 import { queryKernel } from '../netlink/route-query.ts'
 import { signatureFaults } from './signature-faults.ts'
 import { applyTraits, changeTraits, domainOf, int32, socketAddress } from './socket-options.ts'
@@ -35,7 +36,7 @@ export const linuxStreams: StreamPort = {
     const { fd, signatures } = prepared
     const made = new Socket(unread(fd))
     let over = false
-    const stream = streamOf(made, remote, events)
+    const stream = withKeepalives(streamOf(made, remote, events), made, fd)
     made.once('connect', () => {
       if (!over) events.connected()
     })
@@ -52,6 +53,8 @@ export const linuxStreams: StreamPort = {
       },
       remote,
       write: stream.write,
+      keepAlive: stream.keepAlive,
+      keptAliveAgoMs: stream.keptAliveAgoMs,
       end: end('end'),
       destroy: end('destroy'),
       adjust: to => (over || made.destroyed ? GONE : adjusted(fd, address, to, signatures)),
@@ -61,7 +64,7 @@ export const linuxStreams: StreamPort = {
     const { fd, signatures } = listening(options)
     const server = new Server()
     let closed = false
-    const closeAll = acceptOn(server, accept, (socket, { address }) => adjusting(socket, address, signatures))
+    const closeAll = acceptOn(server, accept, (stream, socket) => accepted(stream, socket, signatures))
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject)
       server.listen({ fd }, resolve)
@@ -93,12 +96,14 @@ export const linuxStreams: StreamPort = {
 const GONE = 'the connection is gone'
 
 /** An accepted connection inherits the listener's keys for its peer. */
-function adjusting(socket: Socket, peer: Address, listener: Signatures): Stream['adjust'] {
+function accepted(stream: Stream, socket: Socket, listener: Signatures): Stream {
   const fd = descriptorOf(socket)
-  if (fd === undefined) return undefined
+  if (fd === undefined) return stream
+  const peer = stream.remote.address
   const inherited = listener.of(peer)
   const signatures = new Signatures(setOption(fd), false, inherited && [inherited])
-  return to => (socket.destroyed ? GONE : adjusted(fd, peer, to, signatures))
+  const adjust = (to: StreamAdjustment) => (socket.destroyed ? GONE : adjusted(fd, peer, to, signatures))
+  return Object.assign(withKeepalives(stream, socket, fd), { adjust })
 }
 
 /** Node has no public way to get the descriptor of an accepted socket. */

@@ -9,7 +9,7 @@ import {
 } from '../../../ports/index.ts'
 import { DecodeError } from '../../bytes/index.ts'
 import type { Initiator } from '../collision.ts'
-import { jittered, sendHoldMs } from '../damping.ts'
+import { jittered, MIN_KEEPALIVE_MS, sendHoldMs } from '../damping.ts'
 import { BgpError } from '../errors.ts'
 import { Framer } from '../framing.ts'
 import {
@@ -61,6 +61,7 @@ export interface MachineContext {
 export type MessageCounts = Record<MessageKind, number>
 
 const JITTERED: ReadonlySet<TimerName> = new Set(['connect retry', 'keepalive', 'idle hold'])
+const KEEPALIVE = encodeMessage({ kind: 'keepalive' })
 
 /** Runs the state machine of one connection: bytes become messages and events, effects become bytes and timers. */
 export class Machine {
@@ -146,6 +147,8 @@ export class Machine {
   #step(event: Event): void {
     const [next, effects] = step(this.#state, event, this.#context.settings())
     this.#state = next
+    // Before the effects, so that no KEEPALIVE can follow a NOTIFICATION.
+    this.#stream?.keepAlive?.(KEEPALIVE, next.at === 'established' ? next.agreed.keepaliveMs : 0)
     for (const effect of effects) {
       if (this.#discarded) return
       this.#perform(effect)
@@ -257,6 +260,8 @@ export class Machine {
     if (this.#stream === undefined) return
     this.sent[message.kind]++
     if (message.kind === 'notification') this.#listener.notified('sent', message)
+    const keptAliveAgoMs = this.#stream.keptAliveAgoMs?.() ?? Infinity
+    if (message.kind === 'keepalive' && keptAliveAgoMs < MIN_KEEPALIVE_MS) return // another thread has sent this one
     if (this.#stream.write(encodeMessage(message, this.#agreed?.wire)) || this.#blocked) return
     this.#blocked = true
     const holdMs = this.#state.at === 'established' ? this.#state.agreed.holdMs : 0

@@ -579,3 +579,41 @@ test('a session that is stopped after a change of the password opens no connecti
   setup.clock.advance(60_000)
   assert.deepEqual([router.connections, setup.clock.armed], [2, 0])
 })
+
+test('another thread may send KEEPALIVEs only in Established, and they are not sent again', async () => {
+  const setup = new Setup()
+  const calls: string[] = []
+  let keptAliveAgoMs = Infinity
+  const host = setup.streams.host.bind(setup.streams)
+  setup.streams.host = address => ({
+    ...host(address),
+    connect(target, events) {
+      const stream = host(address).connect(target, events)
+      const write = stream.write.bind(stream)
+      return Object.assign(stream, {
+        keepAlive(message: Uint8Array, intervalMs: number) {
+          assert.deepEqual(message, KEEPALIVE)
+          calls.push(`every ${intervalMs}`)
+        },
+        keptAliveAgoMs: () => keptAliveAgoMs,
+        write(bytes: Uint8Array) {
+          calls.push(`type ${bytes[18]}`)
+          return write(bytes)
+        },
+      })
+    },
+  })
+  const router = await setup.router(THEIRS)
+  const { session } = setup.session(OURS, THEIRS, ours)
+  session.start()
+  setup.until(() => router.heard('open').length === 1)
+  router.stream!.write(encodeMessage(offeredOpen(theirs)))
+  router.stream!.write(KEEPALIVE)
+  setup.until(() => session.status.state === 'established')
+  assert.deepEqual(calls.splice(0), ['every 0', 'type 1', 'every 0', 'type 4', 'every 3000'])
+  keptAliveAgoMs = 999
+  setup.clock.advance(3000)
+  assert.deepEqual(calls.splice(0), ['every 3000'])
+  session.stop({ kind: 'reset', text: '' })
+  assert.deepEqual(calls, ['every 0', 'type 3'])
+})
