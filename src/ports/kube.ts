@@ -124,7 +124,8 @@ export interface Watches {
   onBehind(listener: () => void): () => void
   /**
    * Opens every watch again at once, on a new connection. After a network fault the old one looks healthy, but TCP may
-   * wait many seconds before it retransmits the missed changes (RFC 6298 section 5).
+   * wait many seconds before it retransmits the missed changes (RFC 6298 section 5). Watches that are still
+   * catching up after the last call keep their new connection, if it answers.
    */
   reconnect(): void
   /**

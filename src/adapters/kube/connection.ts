@@ -104,6 +104,10 @@ export class Connection {
     return this.#refusedCertificate
   }
 
+  get isConnected(): boolean {
+    return this.#transport.isConnected
+  }
+
   /** Connects anew if the server behind the connection is dead. */
   test(): Promise<void> {
     return this.#transport.test()

@@ -1,7 +1,7 @@
 /** Opens a TLS connection to an address behind which some API servers may be dead. */
 import { once } from 'node:events'
 import { isIP, type Socket } from 'node:net'
-import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
+import { type ConnectionOptions, connect, createSecureContext, type SecureContext, type TLSSocket } from 'node:tls'
 import { afterRunningFor, type Timer } from '../../ports/index.ts'
 import { systemClock } from '../system/clock.ts'
 import { unlessAborted } from './abort.ts'
@@ -36,7 +36,7 @@ export async function connectTls(access: Access, identity: Identity, signal?: Ab
 
 async function connectThrough(proxy: URL, access: Access, identity: Identity, signal: AbortSignal): Promise<TLSSocket> {
   const tunnel = await unlessAborted(openTunnel(proxy, addressOf(access.server), signal), signal)
-  const socket = open(access, identity, tunnel)
+  const socket = open(access, contextOf(access, identity), tunnel)
   socket.on('error', () => {}) // later errors reach the reader, if there still is one
   await unlessAborted(once(socket, 'secureConnect'), signal)
   return socket
@@ -45,13 +45,14 @@ async function connectThrough(proxy: URL, access: Access, identity: Identity, si
 /** The first attempt that ends decides. */
 function connectDirectly(access: Access, identity: Identity, signal: AbortSignal): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
+    const context = contextOf(access, identity)
     const sockets: TLSSocket[] = []
     let pause: Timer
     attempt()
     signal.addEventListener('abort', () => end(signal.reason))
 
     function attempt(): void {
-      const socket = open(access, identity)
+      const socket = open(access, context)
       sockets.push(socket)
       socket.on('error', end) // later errors reach the reader, if there still is one
       socket.once('secureConnect', () => end(socket))
@@ -76,11 +77,16 @@ function addressOf(server: URL): { host: string; port: number } {
   return { host: hostOf(server), port: Number(server.port || 443) }
 }
 
-function open({ server, tls }: Access, { cert, key }: Identity, tunnel?: Socket): TLSSocket {
+/** Parsing the certificates costs more than an attempt to connect. */
+function contextOf({ tls }: Access, { cert, key }: Identity): SecureContext {
+  return createSecureContext({ ...(tls as ConnectionOptions), cert, key })
+}
+
+function open({ server, tls }: Access, secureContext: SecureContext, tunnel?: Socket): TLSSocket {
   const { host, port } = addressOf(server)
   const servername = tls.servername ?? (isIP(host) === 0 ? host : undefined)
   const target = { host, port, socket: tunnel, servername, ALPNProtocols: ['h2', 'http/1.1'] }
-  const socket = connect({ ...(tls as ConnectionOptions), cert, key, ...target })
+  const socket = connect({ ...(tls as ConnectionOptions), secureContext, ...target })
   socket.setNoDelay(true)
   socket.setKeepAlive(true, TCP_KEEPALIVE_MS)
   return socket

@@ -4,6 +4,12 @@ import type { Informer, Task, Watches } from '../../ports/index.ts'
 import type { InformerOptions, ReflectorContext } from './informer-options.ts'
 import { type InformerStatus, Reflector } from './reflector.ts'
 
+/**
+ * A node that returns finds its link, the other speakers and its routers within this time, and asks to reconnect for
+ * each. On a busy node, to start over each time would delay its BGP sessions by seconds.
+ */
+const RETURN_MS = 15_000
+
 /** One informer per kind and selection. All are started and stopped together. */
 export class Informers implements Task, Watches {
   readonly name = 'informers'
@@ -11,6 +17,7 @@ export class Informers implements Task, Watches {
   readonly #reflectors = new Map<string, Reflector<KubeObject>>()
   readonly #behindListeners = new Listeners()
   #started = false
+  #reconnectedMs = -Infinity
 
   constructor(context: Omit<ReflectorContext, 'fellBehind'>) {
     this.#context = { ...context, fellBehind: () => this.#behindListeners.notify() }
@@ -54,8 +61,15 @@ export class Informers implements Task, Watches {
   }
 
   reconnect(): void {
-    this.#context.client.connection.close()
-    for (const reflector of this.#reflectors.values()) reflector.reopen()
+    const { client, clock } = this.#context
+    const isUnderWay = clock.monotonic() < this.#reconnectedMs + RETURN_MS && this.isBehind()
+    const keepsConnection = isUnderWay && client.connection.isConnected
+    if (keepsConnection) this.testConnection()
+    else {
+      this.#reconnectedMs = clock.monotonic()
+      client.connection.close()
+    }
+    for (const reflector of this.#reflectors.values()) if (!keepsConnection || reflector.hasFailed) reflector.reopen()
   }
 
   async roundTrip(): Promise<boolean> {

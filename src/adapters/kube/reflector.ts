@@ -122,6 +122,11 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     return this.#synced && this.#backlog.isPending
   }
 
+  /** The server has not answered since the last failure. */
+  get hasFailed(): boolean {
+    return this.#error !== undefined
+  }
+
   /** Ends the watch or the delay after a failure, and continues from the last version. */
   reopen(): void {
     this.#attempt.abort()

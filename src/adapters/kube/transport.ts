@@ -34,6 +34,12 @@ export class Transport {
     this.#access = access
   }
 
+  /** Only HTTP/2 has one connection that `test` can check. */
+  get isConnected(): boolean {
+    const carrier = this.#current?.carrier
+    return carrier instanceof Http2Connection && carrier.usable
+  }
+
   send(identity: Identity, message: Message, signal: RequestSignal): Promise<Reply> {
     return this.#exchange(identity, signal, carrier => carrier.send(message, signal))
   }

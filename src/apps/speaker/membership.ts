@@ -39,6 +39,7 @@ export interface ComposedMembership {
   readonly tasks: readonly Task[]
   /** Tells the watchdog of the heartbeats that the main thread is busy, and not blocked. */
   readonly onProgress?: () => void
+  readonly isShortOfCpu?: () => boolean
   readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
   readonly refreshNeighbors?: (links: Interfaces & AddressScans) => Task
   /** The task must start before the speaker announces, because the subnets decide elections. */
@@ -142,6 +143,7 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     },
     tasks: [memberlistMetrics, ...(reload ? [reload] : []), orFatal(membership)],
     onProgress: () => heartbeats?.pulse?.(),
+    isShortOfCpu: () => heartbeats?.isShortOfCpu ?? false,
     refreshNeighbors: links => new NeighborRefresh({ links, silent: () => membership.silentAddresses() }),
     watchSubnets: (interfaces, excludes) =>
       new OwnSubnets({

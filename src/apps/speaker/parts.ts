@@ -37,6 +37,7 @@ export function composeParts(platform: SpeakerPlatform) {
     hasLostAddress: () => bindAddress?.isMissing ?? false,
     hasLostCarrier: () => bindAddress?.lacksCarrier ?? false,
     hasLostRouters: () => bgpSide.bgp.hasLostRouters(),
+    isShortOfCpu: membershipSide.isShortOfCpu,
     holdDownMs: readDuration(flags, 'hold-down'),
     pauses,
     clock,

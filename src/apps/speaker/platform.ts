@@ -1,6 +1,6 @@
 /** What a speaker is built on. The daemon has Kubernetes and Linux (`linux.ts`), the simulation has its own. */
 import type { Informers } from '../../adapters/kube/index.ts'
-import type { LinuxHeartbeatOptions } from '../../adapters/linux/index.ts'
+import type { LinuxHeartbeatOptions, LinuxHeartbeats } from '../../adapters/linux/index.ts'
 import type { BgpOptions, Routes } from '../../control/speaker/bgp/index.ts'
 import type { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
 import type { Subscribe } from '../../core/collections/listeners.ts'
@@ -44,8 +44,10 @@ export interface Host {
   /** Whether nothing is to be announced on the interface. */
   readonly excludes: (name: string) => boolean
   openUdp(at: { address: string; port: number }): Promise<DatagramSocket>
-  /** They run in the responder's thread. `pulse` tells its watchdog that the main thread is busy, and not blocked. */
-  createHeartbeats(options: LinuxHeartbeatOptions): Heartbeats & { secrets?: readonly Uint8Array[]; pulse?(): void }
+  /** They run in the responder's thread. */
+  createHeartbeats(
+    options: LinuxHeartbeatOptions,
+  ): Heartbeats & Partial<Pick<LinuxHeartbeats, 'secrets' | 'pulse' | 'isShortOfCpu'>>
   /** Call it after `createHeartbeats`. */
   createResponder(timing: AnnouncementTiming): ResponderClient
   createBgp(routes: Routes, interfaces: Interfaces): BgpHost

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { type TestContext, test } from 'node:test'
 import { Connection, Informers, KubeClient } from '../../../src/adapters/kube/index.ts'
 import { systemClock } from '../../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../../src/adapters/system/random.ts'
@@ -28,32 +28,37 @@ function secretOf(name: string, value: string) {
   return { apiVersion: 'v1', kind: 'Secret', metadata: { namespace: 'default', name }, data: { a: value } }
 }
 
+async function watchSecrets(t: TestContext) {
+  const server = await startApiServer()
+  const access = {
+    source: 'test',
+    server: new URL(server.url),
+    tls: { ca: server.caPem, rejectUnauthorized: true },
+    identity: async () => ({ token: 'admin-token' }),
+    renew: () => false,
+  }
+  const connection = new Connection({ access, clock: systemClock })
+  const client = new KubeClient(connection, systemRandom)
+  const informers = new Informers({
+    client,
+    clock: systemClock,
+    random: systemRandom,
+    log: silent,
+    streamsLists: true,
+  })
+  t.after(async () => {
+    await informers.stop()
+    connection.close()
+    await server.stop()
+  })
+  const informer = informers.of(secrets, { namespace: 'default' })
+  informers.start()
+  return { server, client, informers, informer }
+}
+
 for (const [name, disturb] of disturbances)
   test(`an informer has all objects again after: ${name}`, async t => {
-    const server = await startApiServer()
-    const access = {
-      source: 'test',
-      server: new URL(server.url),
-      tls: { ca: server.caPem, rejectUnauthorized: true },
-      identity: async () => ({ token: 'admin-token' }),
-      renew: () => false,
-    }
-    const connection = new Connection({ access, clock: systemClock })
-    const client = new KubeClient(connection, systemRandom)
-    const informers = new Informers({
-      client,
-      clock: systemClock,
-      random: systemRandom,
-      log: silent,
-      streamsLists: true,
-    })
-    t.after(async () => {
-      await informers.stop()
-      connection.close()
-      await server.stop()
-    })
-    const informer = informers.of(secrets, { namespace: 'default' })
-    informers.start()
+    const { server, client, informers, informer } = await watchSecrets(t)
     for (const secret of ['kept', 'gone']) await client.create(secrets, secretOf(secret, 'YQ==') as SecretResource)
     await waitFor(() => informer.list().length === 2)
     assert.equal(server.requests.get('list secrets'), undefined, 'the list was streamed')
@@ -81,3 +86,17 @@ for (const [name, disturb] of disturbances)
     await server.stop()
     await waitFor(() => isBehind)
   })
+
+test('watches that are still catching up keep their new connection when they are told to reconnect again', async t => {
+  const { client, informers, informer } = await watchSecrets(t)
+  await informer.whenSynced()
+  const close = t.mock.method(client.connection, 'close')
+  informers.reconnect()
+  await waitFor(() => !informers.isBehind())
+  const isBehind = t.mock.method(informers, 'isBehind', () => true)
+  informers.reconnect()
+  assert.equal(close.mock.callCount(), 1)
+  isBehind.mock.restore()
+  informers.reconnect()
+  assert.equal(close.mock.callCount(), 2)
+})

@@ -110,6 +110,17 @@ test('after a restart of all programs, only the return of the speaker proves tha
   assert.deepEqual([seen[0], seen.at(-1)], ['unproven', 'serving'])
 })
 
+test('a node that is unreachable gets one connection for each port and probe, and its return is noticed', async () => {
+  const { node, ports, seen, wait } = await watching(HEALTHY, DROPPED)
+  await wait(950)
+  ports.probes.length = 0
+  await wait(1000)
+  assert.equal(ports.probes.length, 4)
+  node.ports = HEALTHY
+  await wait(600)
+  assert.equal(seen.at(-1), 'serving')
+})
+
 test('watchers share the probes, which end with the last of them', async () => {
   const { verdicts, ports, clock, wait, end } = await watching(HEALTHY, HEALTHY)
   const endSecond = verdicts.watch('b', () => {})

@@ -117,7 +117,7 @@ export class NodeVerdicts {
     if (this.#nodes.livenessOf(node) === 'alive') return PROCESS_ALIVE
     if (hosts.length === 0) return NO_ADDRESS
     watch.failingSinceMs ??= clock.monotonic()
-    const result = await probeNode(hosts, this.#options)
+    const result = await probeNode(hosts, this.#options, watch.verdict?.code === 'unreachable')
     if (watch.listeners.size === 0) return undefined
     const baseline = new Set([...(this.#baselines.get(node) ?? []), ...openPorts(result)])
     if (baseline.size > 0) this.#baselines.set(node, baseline)

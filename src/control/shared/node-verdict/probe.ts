@@ -35,11 +35,17 @@ const STEP_MS = 100
 
 const PROGRESS = ['silent', 'refused', 'accepted', 'responded']
 
-export async function probeNode(hosts: readonly Host[], options: ProbeOptions): Promise<ProbeResult> {
+/** A node that `wasUnreachable` gets one connection for each address and port, because a lost SYN changes nothing. */
+export async function probeNode(
+  hosts: readonly Host[],
+  options: ProbeOptions,
+  wasUnreachable = false,
+): Promise<ProbeResult> {
   const probe = (port: number, protocol: ProbedPort['protocol']) =>
     probePort(
       hosts.map(host => ({ ...host, port, protocol })),
       options,
+      wasUnreachable,
     )
   const [kubelet, kubeProxy] = await Promise.all([
     probe(KUBELET_PORT, 'tls'),
@@ -49,7 +55,11 @@ export async function probeNode(hosts: readonly Host[], options: ProbeOptions): 
 }
 
 /** Tries the targets in turn. */
-function probePort(targets: readonly ProbedPort[], { portProbe, clock }: ProbeOptions): Promise<ProbeResult[Program]> {
+function probePort(
+  targets: readonly ProbedPort[],
+  { portProbe, clock }: ProbeOptions,
+  wasUnreachable: boolean,
+): Promise<ProbeResult[Program]> {
   return new Promise(resolve => {
     const connections: { answer: ProbeResult[Program]; readonly close: () => void }[] = []
     let best: ProbeResult[Program] = 'silent'
@@ -77,8 +87,10 @@ function probePort(targets: readonly ProbedPort[], { portProbe, clock }: ProbeOp
         end()
         return
       }
-      if (best === 'silent' && elapsedMs < CONNECT_MS - STEP_MS) connect()
-      timer = clock.after(STEP_MS, () => step(elapsedMs + STEP_MS))
+      const hasTriedAll = () => wasUnreachable && connections.length >= targets.length
+      if (best === 'silent' && elapsedMs < CONNECT_MS - STEP_MS && !hasTriedAll()) connect()
+      const waitMs = best === 'silent' && hasTriedAll() ? CONNECT_MS - elapsedMs : STEP_MS
+      timer = clock.after(waitMs, () => step(elapsedMs + waitMs))
     }
   })
 }

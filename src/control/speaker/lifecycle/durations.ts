@@ -43,6 +43,8 @@ export const DURATIONS = {
   pollWhileRejoining: 20,
   pollRouters: 100,
   pollWatches: 200,
+  /** A node that has lost its link and all other speakers gets an event when either returns. */
+  pollWithoutCarrier: 1000,
 } as const
 
 /** A speaker rests this many times as long as its reopened watches took to catch up. */

@@ -36,6 +36,8 @@ export interface LifecycleOptions {
   readonly hasLostAddress: () => boolean
   readonly hasLostCarrier: () => boolean
   readonly hasLostRouters: () => boolean
+  /** Absent: not known. */
+  readonly isShortOfCpu?: () => boolean
   /** With 0, a node that returns takes its addresses back at once. */
   readonly holdDownMs: number
   readonly pauses: PauseDetector
@@ -144,6 +146,7 @@ export class Lifecycle implements Task {
       hasLostAddress: hasLostAddress(),
       hasLostCarrier: hasLostCarrier(),
       areWatchesBehind: watches.isBehind(),
+      isShortOfCpu: this.#options.isShortOfCpu?.() ?? false,
       hasLostRouters: hasLostRouters(),
       failsCheck: this.#hasSeenKubeProxy && reports.get(node)?.forwarding === 'failed',
       holdDownMs,
@@ -182,6 +185,7 @@ export class Lifecycle implements Task {
     const { membership, watches } = this.#options
     if (effect === 'activate') membership.activate()
     else if (effect === 'reopen watches') watches.reconnect()
+    else if (effect === 'test connection') watches.testConnection?.()
     else if (effect === 'ask others to announce') membership.requestReannouncement?.()
     else this.#announceListeners.notify()
   }

@@ -16,6 +16,8 @@ export interface Facts extends PeerFacts {
   /** The link to the other speakers has no carrier. */
   readonly hasLostCarrier: boolean
   readonly areWatchesBehind: boolean
+  /** The main thread has just waited long for a processor. */
+  readonly isShortOfCpu: boolean
   /** The node has BGP peers but no session. */
   readonly hasLostRouters: boolean
   /** It fails the health check, in a cluster that has kube-proxy. */
@@ -37,7 +39,7 @@ export type Input =
   | 'verify watches'
   | 'stop'
 
-export type Effect = 'activate' | 'reopen watches' | 'ask others to announce' | 'announce again'
+export type Effect = 'activate' | 'reopen watches' | 'test connection' | 'ask others to announce' | 'announce again'
 
 export type Phase =
   | { readonly at: 'joining' }

@@ -17,6 +17,7 @@ const HEALTHY: Facts = {
   hasLostAddress: false,
   hasLostCarrier: false,
   areWatchesBehind: false,
+  isShortOfCpu: false,
   hasLostRouters: false,
   failsCheck: false,
   holdDownMs: 0,

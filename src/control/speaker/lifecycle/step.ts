@@ -16,7 +16,9 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   const hasWoken = input === 'reannounce this speaker' && hasStoodStill(before, observed)
   const hasDoubt = input === 'verify watches' || (hasWoken && observed.nowMs >= restUntilMs)
   const verifies = hasDoubt && observed.nowMs - before.verifiedMs >= DURATIONS.verifyWatches
-  const reopens = verifies || hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
+  // A speaker that only lacks CPU time has lost no packets, because its kernel runs. New watches would take it seconds.
+  const reopens =
+    (verifies && !observed.isShortOfCpu) || hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
   const [start, startEffects] = nextStart(before, facts, input)
   const [reannouncement, announceEffects] = nextReannouncement(before, facts, input)
@@ -37,19 +39,22 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   }
   const effects = [...startEffects, ...announceEffects]
   if (reopens) effects.push('reopen watches')
+  else if (verifies) effects.push('test connection')
   return [state, effects]
 }
 
 /** When `step` is due without an event; Infinity for never. */
-export function nextStepMs(state: State, { nowMs, hasLostAddress }: Facts): number {
+export function nextStepMs(state: State, { nowMs, hasLostAddress, hasLostCarrier }: Facts): number {
   const { phase, contact, api, routers, holdDown, reannouncement } = state
   if (phase.at === 'stopping') return Infinity
   const times = [holdDown.untilMs, state.freshness.untilMs ?? Infinity, ...state.paused.values()]
   if (phase.at === 'cold start') times.push(phase.untilMs ?? Infinity)
   if (reannouncement !== undefined) times.push(reannouncement.dueMs)
   if (isRejoining(state)) times.push(nowMs + DURATIONS.pollWhileRejoining)
-  if (contact.at !== 'connected' || routers.at !== 'connected') times.push(nowMs + DURATIONS.pollRouters)
-  if (api.at !== 'current' || hasLostAddress) times.push(nowMs + DURATIONS.pollWatches)
+  if (hasLostAddress) times.push(nowMs + DURATIONS.pollWatches)
+  if (contact.at === 'none' && hasLostCarrier) times.push(nowMs + DURATIONS.pollWithoutCarrier)
+  else if (contact.at !== 'connected' || routers.at !== 'connected') times.push(nowMs + DURATIONS.pollRouters)
+  else if (api.at !== 'current') times.push(nowMs + DURATIONS.pollWatches)
   return Math.min(...times.filter(ms => ms > nowMs))
 }
 
@@ -110,8 +115,8 @@ function hasStoodStill({ losses }: State, { refutedMs, nowMs }: Facts): boolean 
 }
 
 /**
- * A node that is short of CPU time looks paused again and again, and reopening the watches makes it slower still. So it
- * lets them catch up, and then rests in proportion to the time that this took.
+ * A slow machine can look paused again and again, and reopening the watches makes it slower still. So the speaker lets
+ * them catch up, and then rests in proportion to the time that this took.
  */
 function nextRest({ api, verifiedMs, restUntilMs }: State, { nowMs }: Facts): number {
   const isCatchingUp = api.at !== 'current' && api.sinceMs <= verifiedMs
