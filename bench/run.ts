@@ -18,7 +18,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'keep-connections': 'keeping connections: time per packet, and CPU time of the idle process (root)',
   saturated: 'the share of a saturated node for each CPU request, and whether its speaker is taken for dead (root)',
   start: 'from the start of a speaker to its first ARP reply, and its stop, compared with upstream (root)',
-  starved: 'BGP sessions that a speaker loses with hardly any CPU time, compared with upstream (root)',
+  starved: 'a speaker with hardly any CPU time, or without a network, compared with upstream (root)',
   watch: 'list and watch of 10,000 Services: time, event loop delay, memory',
 }
 

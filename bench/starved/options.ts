@@ -10,20 +10,22 @@ export function parseOptions(args: string[]) {
     args,
     options: {
       seconds: { type: 'string', default: '90' },
-      cases: { type: 'string', default: 'limit:25,limit:10,limit:8,limit:6,request:25,request:0' },
+      cases: { type: 'string', default: 'limit:4,limit:3,limit:2,limit:1.5,limit:1,request:0,outage' },
       program: { type: 'string' },
     },
   })
+  const cases = values.cases.split(',')
   return {
     seconds: positive('seconds', values.seconds),
-    shortages: values.cases.split(',').map(parseShortage),
+    shortages: cases.filter(text => text !== 'outage').map(parseShortage),
+    outages: cases.filter(text => text === 'outage').length,
     otherProgram: values.program,
   }
 }
 
 function parseShortage(text: string): Shortage {
-  const [, kind, millicores] = /^(limit|request):(\d+)$/.exec(text) ?? []
+  const [, kind, millicores] = /^(limit|request):(\d+(?:\.\d+)?)$/.exec(text) ?? []
   if (kind !== 'limit' && kind !== 'request')
-    throw new Error(`--cases must be like limit:25 or request:0, not '${text}'`)
+    throw new Error(`--cases must be like limit:25, request:0 or outage, not '${text}'`)
   return { kind, millicores: Number(millicores) }
 }
