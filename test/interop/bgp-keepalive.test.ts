@@ -30,7 +30,7 @@ function spin(ms: number): void {
 
 const sleep = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 
-/** The main thread has work for this time, on a processor that leaves it about 0.3 %. Other threads are not affected. */
+/** The main thread alone has work for this time, on a processor that leaves it about 0.3 %. */
 async function starve(ms: number, meanwhile = () => {}): Promise<void> {
   const thread = String(process.pid)
   const allowed = /^Cpus_allowed_list:\s*(\S+)/m.exec(readFileSync('/proc/self/status', 'utf8'))![1]!

@@ -15,6 +15,8 @@ export interface ComparedCluster extends ClusterOptions {
    * test would measure how they compete with each other, which they do in no real cluster.
    */
   readonly fillsMachine?: boolean
+  /** Each installation has the resources of its manifests, so none has a CPU request. */
+  readonly lacksRequests?: boolean
   /** Between nodes, only the ports that upstream needs are open. */
   readonly hasFirewall?: boolean
   /** `default` is upstream's manifest with our images. */
@@ -99,6 +101,14 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     nodes: 2,
     proxy: 'iptables',
     events: ['api-restart', 'kubeadm-reset', 'server-power-loss', 'shutdown-evpn', 'cpu-shortage'],
+  },
+  {
+    name: 'saturated',
+    title: 'Three nodes without CPU requests',
+    nodes: 3,
+    proxy: 'nftables',
+    lacksRequests: true,
+    events: ['cpu-shortage'],
   },
   {
     name: 'firewall',

@@ -36,6 +36,8 @@ export interface ClusterEvent {
   readonly countsLosses?: boolean
   /** The client makes short connections before the event, and opens those that it holds from the same ports. */
   readonly reusesPorts?: boolean
+  /** All BGP sessions end, and can return when `run` has ended. */
+  readonly timesSessions?: boolean
   run(scene: Scene): unknown
   /** Ends a fault that would last. */
   repair?(scene: Scene): unknown
@@ -141,7 +143,10 @@ export const EVENTS = {
       await sleep(65_000)
     },
   },
-  'switch-reboot': { run: () => faults.during('link-down', [...NODES, 'router', 'client'], () => sleep(20_000)) },
+  'switch-reboot': {
+    timesSessions: true,
+    run: () => faults.during('link-down', [...NODES, 'router', 'client'], () => sleep(20_000)),
+  },
   'router-reboot': {
     run: ({ router }) =>
       faults.during('router-reboot', 'router', async () => {

@@ -93,12 +93,14 @@ export class Experiment {
       let phase: Phase
       try {
         await event.run(scene)
+        const sessionsBack = event.timesSessions ? await this.#timeSessions() : undefined
         await this.#awaitOutcome(event, startedAt, fresh, open!)
         const podsAfter = event.countsRestarts ? await this.#pods() : undefined
         const losses = await Promise.all(harms.map(harm => harm?.count()))
         phase = this.#phase('event', startedAt, fresh, service => ({
           lost: losses[watched.indexOf(service)],
           open: countLost(open!.states, this.#addressesOf(service)),
+          sessionsBackSeconds: service.protocol === 'bgp' ? sessionsBack?.get(service.installation) : undefined,
           restarts: podsAfter && speakerRestarts(podsAfter, service) - speakerRestarts(podsBefore, service),
         }))
       } catch (error) {
@@ -132,6 +134,18 @@ export class Experiment {
     } finally {
       open.close()
     }
+  }
+
+  /** For each installation, the seconds until the router has its sessions with all nodes. */
+  async #timeSessions(): Promise<Map<Installation, number>> {
+    const startedAt = Date.now()
+    const seconds = new Map<Installation, number>()
+    await until(async () => {
+      for (const installation of await this.#router.connectedInstallations())
+        seconds.getOrInsert(installation, (Date.now() - startedAt) / 1000)
+      return seconds.size === this.#installations.length
+    }, 'the BGP sessions to return')
+    return seconds
   }
 
   async #placeServicesOn(node: Machine): Promise<void> {

@@ -33,7 +33,8 @@ try {
     await startUpstreamFirewall(plan, { memberlistPorts: MEMBERLIST_PORTS, controlPlane: plan.nodes[0]!.address })
   // `ha` stands for what the installer gives a cluster that has room, and its manifests have no CPU request.
   for (const installation of INSTALLATIONS)
-    if (installation === 'ha' || cluster.fillsMachine) await requestCpuIn(namespaceOf(installation))
+    if (cluster.fillsMachine || (installation === 'ha' && !cluster.lacksRequests))
+      await requestCpuIn(namespaceOf(installation))
   await experiment.start(cluster)
   for (const event of cluster.events) {
     const since = new Date()

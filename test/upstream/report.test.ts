@@ -43,8 +43,6 @@ const CASES: [name: string, upstream: Partial<Measurement>, ours: Partial<Measur
   ['a dead Pod that is used 6 s longer', withCluster(failing(24, 3)), withCluster(failing(30, 3)), /failed for 29/],
   ['a full outage of 3 s with policy Cluster', withCluster([]), withCluster(failing(3)), /30 new/],
   ['a reset where upstream keeps connections', KEPT, RESET, /5 open connections were reset/],
-  ['a reset while BGP sessions return', { ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp' }],
-  ['such a reset with `ha`', { ...KEPT, protocol: 'bgp' }, { ...RESET, protocol: 'bgp', installation: 'ha' }, /reset/],
   ['a hang where upstream resets', RESET, HUNG, /5 open connections hang/],
   ['a reset where upstream hangs', HUNG, RESET],
   ['more moved UDP flows', { lost: { 'UDP flows': 1 } }, { lost: { 'UDP flows': 9 } }],
@@ -123,13 +121,20 @@ test('after the boot of a single node, up to 5 s more are tolerated', () => {
   assert.equal(failuresWith('three-servers', 11).length, 1)
 })
 
-test('in a CPU shortage, only the resets of BGP without high availability are tolerated', () => {
-  const failuresWith = (service: Partial<Measurement>, ours: Partial<Measurement>) =>
-    failuresOf({ ...resultOf({ ...KEPT, ...service }, { ...ours, ...service }), event: 'cpu-shortage' }).length
-  assert.equal(failuresWith({ protocol: 'bgp' }, RESET), 0)
-  assert.equal(failuresWith({ protocol: 'bgp' }, { ...RESET, installation: 'ha' }), 1)
-  assert.equal(failuresWith({ protocol: 'bgp' }, HUNG), 1)
-  assert.equal(failuresWith({}, RESET), 1)
+test('a reset in a CPU shortage fails', () => {
+  const bgp = { protocol: 'bgp' } as const
+  assert.equal(failuresOf({ ...resultOf({ ...KEPT, ...bgp }, { ...RESET, ...bgp }), event: 'cpu-shortage' }).length, 1)
+})
+
+test('where all sessions return, their time is compared, and resets count only with high availability', () => {
+  const upstream = { ...KEPT, protocol: 'bgp', sessionsBackSeconds: 2 } as const
+  const failuresWith = (ours: Partial<Measurement>) => failuresOf(resultOf(upstream, { ...upstream, ...ours })).join()
+  assert.equal(failuresWith({ ...RESET, sessionsBackSeconds: 3 }), '')
+  assert.match(
+    failuresWith({ sessionsBackSeconds: 3.2 }),
+    /the last BGP session was back after 3\.2 s, and upstream's after 2\.0 s/,
+  )
+  assert.match(failuresWith({ ...RESET, installation: 'ha' }), /5 open connections were reset/)
 })
 
 const HA = { installation: 'ha' } as const

@@ -16,18 +16,7 @@ export function reasonsOf(ours: Measurement, phase: Phase, result: EventResult):
   const upstream = phase.measurements.find(
     one => one.installation === 'upstream' && serviceTitleOf(one) === serviceTitleOf(ours),
   )!
-  const differences = whyWorse(ours, upstream, stallsByChance(ours, phase, result))
-  const telling = differences.filter(({ figure }) => figure !== 'reset' || !resetsByChance(ours, result))
-  return [...telling, ...brokenGuarantees(result, phase, ours)]
-}
-
-/**
- * After an outage of the switch, the router gets its sessions back one after another. A connection that repeats a
- * segment in between reaches another node, which resets it unless nodes keep connections. A gap of 0.3 s has been
- * enough to reset upstream's connections, so one run tells nothing. An overloaded machine widens our gap to seconds.
- */
-function resetsByChance({ installation, protocol }: Measurement, { event }: EventResult): boolean {
-  return event === 'switch-reboot' && protocol === 'bgp' && installation === 'default'
+  return [...whyWorse(ours, upstream, stallsByChance(ours, phase, result)), ...brokenGuarantees(result, phase, ours)]
 }
 
 /**

@@ -46,6 +46,8 @@ export const HOLD_TIME_SECONDS = 9
 const MAX_GAP_MS = 2000
 /** A hold timer runs from the last keepalive, so chance adds up to a third of the hold time. */
 const MARGIN_SECONDS: Record<Protocol, number> = { layer2: 2, bgp: 2 + HOLD_TIME_SECONDS / 3 }
+/** Speakers repeat their attempts to connect about once a second, each at its own moments. */
+const MARGIN_SESSIONS_SECONDS = 1
 /** With one dead Pod of three, all connections of 2 s succeed by chance in about 3 % of the outages of 30 s. */
 const LEAST_MARGIN_SECONDS = { Local: 0, Cluster: 4 }
 /** In outages of equal length, chance decides how many connections meet the dead Pod or next hop. */
@@ -70,6 +72,8 @@ export interface Measurement extends Service {
   /** Of the installation's speakers, if the event counts them. */
   readonly restarts?: number
   readonly lost?: Losses
+  /** From the end of the fault until the router has the sessions of all nodes again, if the event times that. */
+  readonly sessionsBackSeconds?: number
 }
 
 /** Healthy Pods that Kubernetes deleted, and sticky sessions, flows and affinities that went to another Pod. */
@@ -120,7 +124,7 @@ export function failingSeconds({ outages }: Measurement): number {
 
 /** A way in which ours is worse than upstream, or than it promises. */
 export interface Difference {
-  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'restarts' | Loss | 'guarantee'
+  readonly figure: 'outage' | 'failures' | 'hung' | 'reset' | 'BGP' | 'restarts' | Loss | 'guarantee'
   readonly text: string
   /** By how much the outage is longer. */
   readonly extraSeconds?: number
@@ -128,7 +132,7 @@ export interface Difference {
 
 /** Empty if ours is not worse than upstream. With `stallsByChance`, a hang is no worse than a reset. */
 export function whyWorse(ours: Measurement, upstream: Measurement, stallsByChance: boolean): Difference[] {
-  const reasons = whyNewConnectionsAreWorse(ours, upstream)
+  const reasons = [...whyNewConnectionsAreWorse(ours, upstream), ...whySessionsAreLater(ours, upstream)]
   if (ours.open !== undefined && upstream.open !== undefined) {
     // Chance decides how many connections pass through a node, so only "some" and "none" are compared.
     const { reset, hung } = ours.open
@@ -136,7 +140,10 @@ export function whyWorse(ours: Measurement, upstream: Measurement, stallsByChanc
     const upstreamHung = stallsByChance ? upstreamLost : upstream.open.hung
     if (hung > MARGIN_HUNG[ours.policy] && upstreamHung === 0)
       reasons.push({ figure: 'hung', text: `${hung} open connections hang, and none of upstream's` })
-    if (reset > 0 && upstreamLost === 0)
+    // While the sessions return one after another, a segment can reach another node, which resets the connection unless
+    // nodes keep connections. That hits upstream as well, so the time until the last session is compared instead.
+    const comparesSessions = ours.sessionsBackSeconds !== undefined && ours.installation === 'default'
+    if (reset > 0 && upstreamLost === 0 && !comparesSessions)
       reasons.push({ figure: 'reset', text: `${reset} open connections were reset, and none of upstream's` })
   }
   if ((ours.restarts ?? 0) > (upstream.restarts ?? 0))
@@ -150,6 +157,13 @@ export function whyWorse(ours: Measurement, upstream: Measurement, stallsByChanc
     if (own > theirs) reasons.push({ figure: what, text: `${own} ${what} were lost, and ${theirs} of upstream's` })
   }
   return reasons
+}
+
+function whySessionsAreLater(ours: Measurement, upstream: Measurement): Difference[] {
+  const [own = 0, theirs = 0] = [ours.sessionsBackSeconds, upstream.sessionsBackSeconds]
+  if (own <= theirs + MARGIN_SESSIONS_SECONDS) return []
+  const text = `the last BGP session was back after ${own.toFixed(1)} s, and upstream's after ${theirs.toFixed(1)} s`
+  return [{ figure: 'BGP', text }]
 }
 
 /** Where upstream has no IPv6, its IPv4 is the measure for both families. */

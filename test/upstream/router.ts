@@ -7,7 +7,7 @@ import { dir, plan, router } from '../framework/kubernetes/cluster.ts'
 import { sysctl } from '../framework/lab/commands.ts'
 import { prepareRouter } from '../framework/routers/bgp-router.ts'
 import { type BirdSession, buildBirdConfig } from '../framework/routers/bird-config.ts'
-import { INSTALLATIONS } from './results.ts'
+import { INSTALLATIONS, type Installation } from './results.ts'
 import { ASN, bgpPortOf } from './workload.ts'
 
 /** ECMP by addresses and ports. Policy 1 would reuse the client's own hash, which changes at a retransmission. */
@@ -47,6 +47,13 @@ export class Router extends Daemons {
     await must(['bird', '-p', '-c', file])
     // A real router does not share its CPU with the nodes.
     this.spawn(['nice', '-n', '-15', 'bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')])
+  }
+
+  /** The installations that have a session on every node. */
+  async connectedInstallations(): Promise<Installation[]> {
+    const protocols = await must(['birdc', '-s', join(this.dir, 'bird.ctl'), 'show', 'protocols'])
+    const isUp = (session: string) => new RegExp(`^${session} .*Established`, 'm').test(protocols)
+    return INSTALLATIONS.filter(installation => plan.nodes.every(({ name }) => isUp(`${installation}_${name}`)))
   }
 
   /** Those of the addresses that are not routed to every node. */

@@ -41,10 +41,11 @@ function serviceRowsOf(phase: Phase, result: EventResult): string[][] {
 }
 
 function cellOf(measurement: Measurement, phase: Phase, result: EventResult): string {
-  const { open, restarts, lost } = measurement
+  const { open, restarts, lost, sessionsBackSeconds } = measurement
   const parts = [`${Number(failingSeconds(measurement).toFixed(1))} s`]
   if (open?.reset) parts.push('reset')
   if (open?.hung) parts.push('stalled')
+  if (sessionsBackSeconds) parts.push(`BGP back: ${Number(sessionsBackSeconds.toFixed(1))} s`)
   if (restarts) parts.push(`restarts: ${restarts}`)
   for (const what of LOSSES) if (lost?.[what]) parts.push(`lost ${what}: ${lost[what]}`)
   const text = parts.join(', ')

@@ -11,10 +11,6 @@ export function isTolerated(result: EventResult, service: Service, difference: D
   const { figure, extraSeconds = Infinity } = difference
   // Node.js needs more CPU time to start than Go, and a booting node has none to spare.
   if (event === 'power-loss-all') return result.cluster === 'one-node' && extraSeconds <= MAX_EXTRA_BOOT_SECONDS
-  // A plain installation has no CPU request, so that it fits on a full node. It can then miss the short hold time of
-  // this comparison, but not the default one.
-  if (event === 'cpu-shortage')
-    return service.installation === 'default' && service.protocol === 'bgp' && figure === 'reset'
   const isBoundToPod = figure === 'UDP flows' || figure === 'affinities' || figure === 'sessions'
   return isBoundToPod && losesPod(event, service)
 }

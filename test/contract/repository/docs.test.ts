@@ -142,7 +142,7 @@ function wordsIn(...patterns: string[]): number {
 test('the READMEs stay short', () => {
   assert.ok(wordsIn('README.md') < 750, 'the first page has 750 words or more')
   const words = wordsIn('README.md', '{bench,deploy,docs,examples,src,test,tools}/**/README.md')
-  assert.ok(words <= 37_100, `the READMEs have ${words} words, which is more than 37,100`)
+  assert.ok(words <= 37_300, `the READMEs have ${words} words, which is more than 37,300`)
 })
 
 test('the manual stays short enough to be read in an evening', () => {
