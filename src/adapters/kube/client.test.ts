@@ -189,8 +189,8 @@ test('Retry-After: 0 causes no busy loop', async t => {
   api.once('any', (_request, response) => answer(response, 429, 'x', { 'retry-after': '0' }))
   api.once('any', (_request, response) => answer(response, 201, object))
   const created = client.create(services, object)
-  // The time limit of the running request counts in steps of 100 ms.
-  while (clock.next === undefined || clock.next === 100) await new Promise(resolve => setImmediate(resolve))
+  // The time limit of the running request counts in steps of 1.5 s.
+  while (clock.next === undefined || clock.next === 1_500) await new Promise(resolve => setImmediate(resolve))
   assert.equal(clock.next, 1_000)
   clock.advance(1_000)
   assert.deepEqual(await created, object)
@@ -200,11 +200,11 @@ test('a call with a time limit ends in time', async t => {
   const clock = new FakeClock()
   const { api, client } = await open(t, { clock })
   api.once('any', (request, _response) => {
-    clock.advance(50)
+    clock.advance(70)
     request.socket.resetAndDestroy()
   })
-  api.once('any', () => clock.advance(2_850))
-  const got = assert.rejects(client.within(3_000).get(services, web), { message: /no answer within 2850 ms/ })
+  api.once('any', () => clock.advance(2_830))
+  const got = assert.rejects(client.within(3_000).get(services, web), { message: /no answer within 2830 ms/ })
   while (api.requests.length === 0 || clock.next !== 100) await new Promise(resolve => setImmediate(resolve))
   clock.advance(100)
   await got
